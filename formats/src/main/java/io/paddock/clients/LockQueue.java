@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the holders and waiters among the children of a lock or an election of Curator, kazoo or the shell. */
+/** Finds the holders and waiters among the children of a lock or an election of Curator, kazoo, ZooKeeper or the shell. */
 public final class LockQueue {
     /** Excludes longer words, such as {@code block-} and {@code clock-}. */
     private static final Pattern NAME = Pattern.compile(
-            "((?<!\\p{Alpha})(?:lock|latch)-|__lock__|__WRIT__|__READ__|__rlock__)(\\d{10}|-\\d{9,10})$");
+            "((?<!\\p{Alpha})(?:lock|latch)-|__lock__|__WRIT__|__READ__|__rlock__|^x--?\\d+?-)(\\d{10}|-\\d{9,10})$");
 
     private static final Set<String> READERS = Set.of("__READ__", "__rlock__");
 
@@ -26,11 +26,6 @@ public final class LockQueue {
     private record Child(String name, boolean isShared, String number) {}
 
     private LockQueue() {}
-
-    /** Returns whether a name or a path is that of a holder or waiter. */
-    public static boolean isContender(String name) {
-        return NAME.matcher(name).find();
-    }
 
     /** Returns the contenders among these names, in the order in which they get the lock. */
     public static List<Place> of(Collection<String> names) {
@@ -47,7 +42,9 @@ public final class LockQueue {
         boolean areAllShared = true;
         for (Child child : children) {
             areAllShared &= child.isShared();
-            places.add(new Place(child.name(), child.isShared(), areAllShared || places.isEmpty()));
+            // Curator gives a read lock inside a write lock the number of that one.
+            boolean isFirst = child.number().equals(children.get(0).number());
+            places.add(new Place(child.name(), child.isShared(), areAllShared || isFirst));
         }
         return places;
     }

@@ -189,6 +189,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         pipeline.heard();
         frames.add(ctx.alloc(), in);
+        if (flow.isLimited() && flow.isOverrun(frames)) {
+            refusals.refuse(Refusal.BACKLOG);
+            return;
+        }
         hasMore = true;
         work();
     }
@@ -345,6 +349,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         // The HTTP API applies the limits to its callers itself.
         boolean isLimited = limit.applies() && !(context.channel() instanceof LocalChannel);
+        flow.setLimited(isLimited && state == State.OPEN);
         if (isLimited && !isWithinLimit(length)) {
             return false;
         }
@@ -577,6 +582,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         countDrop();
         state = State.CLOSING;
+        limit.closed();
         frames.close();
         memory.close();
         gate.leave(this);

@@ -13,6 +13,8 @@ final class FlowControl {
     /** While no requests are taken, this much is still read, so that the server notices pings. */
     private static final int UNREAD_BYTES_MAX = 64 << 10;
 
+    private static final int BACKLOG_BYTES_MAX = 16 << 20;
+
     private final ClientGate gate;
     private final RequestPipeline pipeline;
     private final ConnectionTasks tasks;
@@ -20,6 +22,7 @@ final class FlowControl {
     private final Runnable afterPause;
 
     private boolean isPaused;
+    private boolean isLimited;
     private boolean isReading = true;
 
     /** @param afterPause runs when the time of a pause is over, which lasts until it calls {@link #resume} */
@@ -77,10 +80,26 @@ final class FlowControl {
         return !isPaused;
     }
 
+    /** Sets whether a limit slows the session. Its socket is then read all the time, so that old bytes do not count as signs of life. */
+    void setLimited(boolean limited) {
+        isLimited = limited;
+    }
+
+    boolean isLimited() {
+        return isLimited;
+    }
+
+    /** Returns whether a limited client has sent more than this server keeps for it. */
+    boolean isOverrun(RequestFrames frames) {
+        return frames.bytes() - gate.limits().frameBytesMax()
+                > (gate.budget().isCrowded() ? UNREAD_BYTES_MAX : BACKLOG_BYTES_MAX);
+    }
+
     /** Starts or stops reading. */
     void adjustReading(RequestFrames frames, RequestMemory memory) {
-        boolean isHeldBack = isPaused || memory.isAwaited() || (gate.budget().isCrowded() && frames.hasFrame());
-        boolean mayRead = !isHeldBack && (memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
+        boolean isHeldBack =
+                memory.isAwaited() || (!isLimited && (isPaused || (gate.budget().isCrowded() && frames.hasFrame())));
+        boolean mayRead = !isHeldBack && (isLimited || memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
         pipeline.setReadingPaused(isHeldBack);
         if (mayRead != isReading) {
             isReading = mayRead;

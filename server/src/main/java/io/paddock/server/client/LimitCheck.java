@@ -64,6 +64,11 @@ final class LimitCheck {
         if (isFree || (code == OpCode.PING && !limit.isBlock())) {
             return true;
         }
+        // The C client sends no ping while it gets replies. It must reconnect before its session expires.
+        if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - pipeline.lastHeardNanos()) > pipeline.timeoutMs() / 2) {
+            refusals.refuse(Refusal.BACKLOG);
+            return false;
+        }
         // A blocked client waits too, because it may reconnect without a pause.
         if (!awaitTurn(bytes, pipeline.timeoutMs() / WAITS_IN_A_TIMEOUT)) {
             return false;
@@ -90,5 +95,15 @@ final class LimitCheck {
     /** Called when the admitted frame has arrived completely, so that the next one needs its own turn. */
     void taken() {
         dueNanos = OptionalLong.empty();
+    }
+
+    /** Called when the connection has ended. Each resumption would renew a session whose locks a blocked client cannot release. */
+    void closed() {
+        if (pipeline.timeoutMs() > 0
+                && applies()
+                && pace.orElseThrow().limit().isBlock()
+                && pipeline.hasEphemerals(pipeline.sessionId())) {
+            known.block(pipeline.sessionId(), pace.orElseThrow().limit().client());
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.paddock.server.client;
 
 import io.netty.buffer.ByteBuf;
 import io.paddock.command.Command;
+import io.paddock.server.client.limit.ClientName;
 import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.request.PendingRequest;
@@ -98,6 +99,10 @@ final class SessionHandshake {
         }
         if (isReadOnly && !hello.mayReadOnly()) {
             return refuse(Refusal.READ_ONLY);
+        }
+        Optional<ClientName> blocked = gate.activeLimits().blockOf(hello.sessionId());
+        if (blocked.isPresent() && pipeline.hasEphemerals(hello.sessionId())) {
+            return refuse(Refusal.BLOCKED, blocked.get().text());
         }
         // This check comes before the session moves, so a refused client keeps its old connection.
         if (hello.lastZxidSeen() > gate.path().zxid() && !movesWithWhatItSaw(isReadOnly)) {

@@ -3,7 +3,9 @@ package io.paddock.server.client.limit;
 import io.paddock.acl.Identity;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /** The limits that this server enforces until they next change. Thread-safe; compared by identity. */
@@ -15,6 +17,9 @@ public final class ActiveLimits {
     private final List<Pace> paces;
 
     private final Predicate<List<Identity>> isExempt;
+
+    /** Has only sessions with ephemerals, of which blocked clients get no new ones. */
+    private final Map<Long, ClientName> blockedSessions = new ConcurrentHashMap<>();
 
     /** @param isExempt whether the configuration names a client as an operator */
     public ActiveLimits(List<ClientLimit> limits, Predicate<List<Identity>> isExempt, long nowNanos) {
@@ -45,5 +50,15 @@ public final class ActiveLimits {
         return paces.stream()
                 .filter(pace -> covers(pace.limit().client(), identities))
                 .findFirst();
+    }
+
+    /** Records the session of a blocked client, because a handshake shows no user. */
+    public void block(long session, ClientName client) {
+        blockedSessions.put(session, client);
+    }
+
+    /** Returns the name under which a session was blocked. */
+    public Optional<ClientName> blockOf(long session) {
+        return Optional.ofNullable(blockedSessions.get(session));
     }
 }

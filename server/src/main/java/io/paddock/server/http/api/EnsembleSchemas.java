@@ -187,7 +187,11 @@ final class EnsembleSchemas {
                 object(
                         field("path", TEXT),
                         field("contenderCount", INT),
-                        field("contenders", listOf(named("Contender")))));
+                        field("contenders", listOf(named("Contender"))),
+                        field(
+                                "unknown",
+                                listOf(named("Contender"))
+                                        .meaning("Ephemerals of no known recipe, which may hold the lock or not."))));
         all.put(
                 "Contender",
                 object(

@@ -1,9 +1,9 @@
 package io.paddock.server.http.api;
 
 import io.paddock.acl.Permission;
+import io.paddock.clients.Lock;
 import io.paddock.clients.LockQueue;
 import io.paddock.outcome.ErrorCode;
-import io.paddock.path.ZnodePath;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.wire.Call;
@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The operation that names the holders and waiters of a lock. */
 final class Locks {
@@ -26,11 +27,20 @@ final class Locks {
 
     static HttpReply read(Exchange exchange) throws Failure {
         String path = exchange.path(false);
-        List<LockQueue.Place> queue = LockQueue.of(names(exchange, path));
+        Lock lock = Lock.at(
+                path,
+                children(exchange, path),
+                znode -> exchange.storedStat(znode).map(stat -> new Lock.Creation(stat.owner(), stat.czxid())));
+        List<LockQueue.Place> queue = lock.places();
+        List<LockQueue.Place> others = lock.others().stream()
+                .limit(SHOWN_MAX)
+                .map(other -> new LockQueue.Place(other, false, false))
+                .toList();
         List<LockQueue.Place> shown = queue.subList(0, Math.min(SHOWN_MAX, queue.size()));
         Map<String, ZnodeStat> stats = new HashMap<>();
-        for (LockQueue.Place place : shown) {
-            String child = (ZnodePath.isRoot(path) ? "" : path) + "/" + place.name();
+        for (LockQueue.Place place :
+                Stream.concat(shown.stream(), others.stream()).toList()) {
+            String child = place.name();
             if ((exchange.permissions(child).orElse(0) & Permission.READ) != 0) {
                 exchange.storedStat(child).ifPresent(stat -> stats.put(place.name(), stat));
             }
@@ -38,17 +48,35 @@ final class Locks {
         ClientFields clients = ClientFields.of(
                 exchange, stats.values().stream().map(ZnodeStat::owner).toList());
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("path", path);
+        fields.put("path", lock.path());
         fields.put("contenderCount", queue.size());
         fields.put(
                 "contenders",
-                shown.stream().map(place -> contender(place, stats, clients)).toList());
+                shown.stream()
+                        .map(place -> contender(lock, place, stats, clients))
+                        .toList());
+        fields.put(
+                "unknown",
+                others.stream()
+                        .map(place -> contender(lock, place, stats, clients))
+                        .filter(other -> other.containsKey("session"))
+                        .toList());
         return Json.reply(200, fields, Map.of());
     }
 
-    private static List<String> names(Exchange exchange, String path) throws Failure {
+    private static Map<String, List<String>> children(Exchange exchange, String path) throws Failure {
         // This request fails if the server does not serve clients.
         exchange.call(new Call.Exists(path, false));
+        Map<String, List<String>> children = new HashMap<>(Map.of(path, names(exchange, path)));
+        for (String relative : Lock.relatives(path)) {
+            if (exchange.storedStat(relative).isPresent()) {
+                children.put(relative, names(exchange, relative));
+            }
+        }
+        return children;
+    }
+
+    private static List<String> names(Exchange exchange, String path) throws Failure {
         ChildNames.Found children = exchange.children(path, "", CHILDREN_MAX + 1);
         if (children.error() != ErrorCode.OK) {
             throw Failure.of(children.error());
@@ -60,9 +88,9 @@ final class Locks {
     }
 
     private static Map<String, Object> contender(
-            LockQueue.Place place, Map<String, ZnodeStat> stats, ClientFields clients) {
+            Lock lock, LockQueue.Place place, Map<String, ZnodeStat> stats, ClientFields clients) {
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", place.name());
+        fields.put("name", lock.nameOf(place.name()));
         fields.put("holds", place.isHolder());
         fields.put("shared", place.isShared());
         Optional<ZnodeStat> stat = Optional.ofNullable(stats.get(place.name()));

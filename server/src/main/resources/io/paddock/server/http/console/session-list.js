@@ -101,7 +101,8 @@ export class SessionList {
     const wanted = this.filter.value.trim().toLowerCase();
     const {field, direction} = this.order;
     const found = this.sessions
-      .filter(({session, user, address, server}) => [session, user.toLowerCase(), address].some(text => text.includes(wanted)) || wanted === `server ${server}`)
+      .filter(({session, user, address, server}) => [session, user.toLowerCase(), `ip:${address}`, `ip:${shortened(address)}`]
+        .some(text => text.includes(wanted)) || wanted === `server ${server}`)
       .sort((one, other) => direction * COLUMNS[field].compare(one[field], other[field]));
     this.place.classList.toggle('anonymous', !this.sessions.some(({connection}) => connection));
     for (const head of this.heads) {
@@ -124,4 +125,9 @@ function row(found) {
     element('td', {'data-field': field}, field === 'session'
       ? element('a', {href: `#/sessions/${found.session}`}, found.session)
       : format?.(found[field]) ?? found[field].toLocaleString())));
+}
+
+/** Returns the usual spelling of an IPv6 address, such as ::1. */
+function shortened(address) {
+  return address.includes(':') ? new URL(`//[${address.split('%')[0]}]`, document.baseURI).hostname.slice(1, -1) : address;
 }

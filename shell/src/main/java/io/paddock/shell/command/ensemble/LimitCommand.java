@@ -74,6 +74,11 @@ public final class LimitCommand implements ShellCommand {
             }
             print(call.output(), OperatorRequest.lines(server, "limits"));
         }
+        if (action.equals("block") && !call.output().isJson()) {
+            call.output()
+                    .remark(
+                            "Its sessions with ephemerals expire, which releases their locks; 'expire-session' ends one at once");
+        }
     }
 
     private static void check(Invocation call, String action) {

@@ -1,5 +1,6 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.clients.Lock;
 import io.paddock.clients.LockQueue;
 import io.paddock.shell.command.Durations;
 import io.paddock.shell.command.Invocation;
@@ -10,16 +11,19 @@ import io.paddock.shell.command.Table;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.SubtreeReader;
 import io.paddock.shell.tree.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 
 /** Prints the holders and waiters of the locks in a subtree. */
@@ -27,9 +31,13 @@ public final class LocksCommand implements ShellCommand {
     /** The most sessions that a server describes at once. */
     private static final int SESSIONS_MAX = 500;
 
-    private static final Pattern LEASE = Pattern.compile("/leases/_c_[^/]*-lease-\\d{10}$");
+    /** @param isKnown false for an ephemeral of no known recipe */
+    private record Row(LockQueue.Place place, FetchedZnode znode, boolean isKnown) {
 
-    private record Row(LockQueue.Place place, FetchedZnode znode) {
+        String ifKnown(String word) {
+            return isKnown ? word : "unknown";
+        }
+
         long session() {
             return znode.stat().getEphemeralOwner();
         }
@@ -70,42 +78,68 @@ public final class LocksCommand implements ShellCommand {
             throws KeeperException, InterruptedException {
         Map<String, FetchedZnode> znodes = Subtree.read(
                 call, call.zooKeeper(), root, Detail.STAT, path -> !ZnodePaths.isWithin("/zookeeper", path));
-        Map<String, List<String>> names = znodes.keySet().stream()
-                .filter(path -> !path.equals(root) && LockQueue.isContender(path))
-                .collect(Collectors.groupingBy(
-                        ZnodePaths::parent, Collectors.mapping(ZnodePaths::name, Collectors.toList())));
+        Set<String> parents = znodes.keySet().stream()
+                .filter(path -> !path.equals(root))
+                .map(ZnodePaths::parent)
+                .collect(Collectors.toCollection(HashSet::new));
+        parents.add(root);
+        for (String relative : Lock.relatives(root)) {
+            if (!ZnodePaths.isWithin(root, relative)) {
+                znodes.putAll(withChildren(call, relative));
+            }
+        }
+        Map<String, List<String>> children = new HashMap<>();
+        znodes.keySet().forEach(path -> children.put(path, new ArrayList<>()));
+        for (String path : znodes.keySet()) {
+            if (!path.equals("/") && children.containsKey(ZnodePaths.parent(path))) {
+                children.get(ZnodePaths.parent(path)).add(ZnodePaths.name(path));
+            }
+        }
         Map<String, List<Row>> locks = new TreeMap<>(ZnodePaths.ORDER);
-        names.forEach((lock, children) -> locks.put(
-                lock,
-                LockQueue.of(children).stream()
-                        .map(place -> new Row(place, znodes.get(ZnodePaths.child(lock, place.name()))))
-                        .toList()));
-        znodes.values().stream()
-                .filter(znode -> LEASE.matcher(znode.path()).find(root.length() - 1))
-                .sorted(Comparator.comparingLong(znode -> znode.stat().getCzxid()))
-                .collect(Collectors.groupingBy(znode -> ZnodePaths.parent(ZnodePaths.parent(znode.path()))))
-                .forEach((semaphore, leases) -> addSemaphore(locks, semaphore, leases));
+        for (String parent : parents) {
+            Lock lock = Lock.at(
+                    parent,
+                    children,
+                    path -> Optional.of(znodes.get(path).stat())
+                            .map(stat -> new Lock.Creation(stat.getEphemeralOwner(), stat.getCzxid())));
+            locks.put(lock.path(), rows(lock, znodes));
+        }
+        locks.values().removeIf(List::isEmpty);
         return locks;
     }
 
-    /**
-     * The clients of Curator's semaphores wait in an inner lock. Its holder is only the first waiter, although it has
-     * already created the last lease.
-     */
-    private static void addSemaphore(Map<String, List<Row>> locks, String path, List<FetchedZnode> leases) {
-        List<Row> waiters = Objects.requireNonNullElse(locks.remove(ZnodePaths.child(path, "locks")), List.of());
-        int last = leases.size() - 1;
-        boolean isLastWaiting = last > 0
-                && !waiters.isEmpty()
-                && waiters.get(0).session() == leases.get(last).stat().getEphemeralOwner();
-        List<FetchedZnode> holders = isLastWaiting ? leases.subList(0, last) : leases;
-        boolean isShared = holders.size() > 1;
-        List<Row> rows = new ArrayList<>(locks.getOrDefault(path, List.of()));
-        holders.forEach(lease -> rows.add(
-                new Row(new LockQueue.Place("leases/" + ZnodePaths.name(lease.path()), isShared, true), lease)));
-        waiters.forEach(row ->
-                rows.add(new Row(new LockQueue.Place("locks/" + row.place().name(), isShared, false), row.znode())));
-        locks.put(path, rows);
+    private static Map<String, FetchedZnode> withChildren(Invocation call, String parent)
+            throws KeeperException, InterruptedException {
+        try {
+            return new SubtreeReader(
+                            call.zooKeeper(),
+                            Detail.STAT,
+                            path -> path.equals(parent)
+                                    || ZnodePaths.parent(path).equals(parent),
+                            count -> {})
+                    .readSubtrees(List.of(parent));
+        } catch (KeeperException.NoAuthException closed) {
+            call.output()
+                    .remark("Warning: you may not read " + parent
+                            + ". If it belongs to a semaphore, this list is wrong");
+            return Map.of();
+        }
+    }
+
+    private static List<Row> rows(Lock lock, Map<String, FetchedZnode> znodes) {
+        return Stream.concat(
+                        lock.places().stream()
+                                .map(place -> new Row(
+                                        new LockQueue.Place(
+                                                lock.nameOf(place.name()), place.isShared(), place.isHolder()),
+                                        znodes.get(place.name()),
+                                        true)),
+                        lock.others().stream()
+                                .map(znodes::get)
+                                .filter(FetchedZnode::isEphemeral)
+                                .map(znode -> new Row(
+                                        new LockQueue.Place(lock.nameOf(znode.path()), false, false), znode, false)))
+                .toList();
     }
 
     private static SessionClients clients(Invocation call, List<String> ids)
@@ -125,7 +159,8 @@ public final class LocksCommand implements ShellCommand {
     }
 
     private static void print(Invocation call, Map<String, List<Row>> locks, SessionClients clients) {
-        boolean hasNames = call.has("-l");
+        boolean hasNames =
+                call.has("-l") || !locks.values().stream().flatMap(List::stream).allMatch(Row::isKnown);
         Table table = new Table(
                 "lllrllrll",
                 "LOCK",
@@ -140,8 +175,8 @@ public final class LocksCommand implements ShellCommand {
         long nowMs = System.currentTimeMillis();
         locks.forEach((lock, rows) -> rows.forEach(row -> table.add(
                 lock,
-                row.place().isHolder() ? "holds" : "waits",
-                row.place().isShared() ? "shared" : "exclusive",
+                row.ifKnown(row.place().isHolder() ? "holds" : "waits"),
+                row.ifKnown(row.place().isShared() ? "shared" : "exclusive"),
                 Durations.text(nowMs - row.znode().stat().getCtime()),
                 row.znode().isEphemeral() ? "0x" + Long.toHexString(row.session()) : "(persistent)",
                 clients.address(row.session()),
@@ -154,10 +189,21 @@ public final class LocksCommand implements ShellCommand {
     /** Has the fields of the HTTP API. */
     private static Json json(String lock, List<Row> rows, SessionClients clients) {
         return Json.object("path", Json.string(lock))
-                .and("contenderCount", Json.number(rows.size()))
+                .and(
+                        "contenderCount",
+                        Json.number(rows.stream().filter(Row::isKnown).count()))
                 .and(
                         "contenders",
-                        Json.array(rows.stream().map(row -> json(row, clients)).toList()));
+                        Json.array(rows.stream()
+                                .filter(Row::isKnown)
+                                .map(row -> json(row, clients))
+                                .toList()))
+                .and(
+                        "unknown",
+                        Json.array(rows.stream()
+                                .filter(row -> !row.isKnown())
+                                .map(row -> json(row, clients))
+                                .toList()));
     }
 
     private static Json json(Row row, SessionClients clients) {

@@ -47,7 +47,8 @@ public final class SessionsCommand implements ShellCommand {
         SessionClients clients = new SessionClients(lines);
         List<Row> rows = rows(lines).stream()
                 .filter(row -> Stream.of(row.hex(), "ip:" + clients.address(row.id()), clients.users(row.id()))
-                        .anyMatch(text -> text.contains(wanted)))
+                                .anyMatch(text -> text.contains(wanted))
+                        || AddressFilter.matches(wanted, clients.address(row.id())))
                 .toList();
         if (call.output().isJson()) {
             call.output()
