@@ -32,6 +32,7 @@ import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.raftlog.RaftLog;
 import io.paddock.ratis.server.raftlog.segmented.UnflushedEntries;
+import io.paddock.ratis.server.raftlog.segmented.SegmentEnd;
 import io.paddock.ratis.thirdparty.com.google.protobuf.ByteString;
 import io.paddock.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
@@ -604,6 +605,17 @@ public final class RaftNode implements AutoCloseable {
      */
     public CompletionStage<MembersOutcome> setMembers(List<RaftMember> expected, List<RaftMember> wanted) {
         return new MembersChange(division(), client, calls.incrementAndGet()).run(expected, wanted);
+    }
+
+    /** Lets the next entry begin another file of the log. */
+    public void endSegment() {
+        SegmentEnd.request(division().getRaftLog());
+    }
+
+    /** Like {@link #releaseSpace}, for the files of the log that end up to this entry. */
+    public void releaseUpTo(long index) throws IOException, InterruptedException {
+        volume.releaseUpTo(index);
+        releaseSpace(Long.MAX_VALUE);
     }
 
     /**

@@ -266,7 +266,14 @@ public final class PaddockServer implements AutoCloseable {
         Replication replication = replicated.replication();
         PublishedState published = replicated.published();
         OperatorServices services = new OperatorServices(
-                config, membership, replication, published, replicated.connections(), threads.rights(), fatal);
+                config,
+                membership,
+                replication,
+                published,
+                replicated.connections(),
+                replicated.changes(),
+                threads.rights(),
+                fatal);
         scope.own(Part.OPERATOR_SERVICES, services::close);
         ServerGate gate = gate(requestPath(services));
         LiveStatus status = new LiveStatus(

@@ -9,6 +9,7 @@ package io.paddock.command;
  * @param lastRestore the outcome of the last restore
  * @param lastRestoreOfFormat3 the number that a {@link ControlRecord.RestoreUpload} must exceed to have an effect
  * @param hasOpenOperators see {@link ControlRecord.KeepOpenOperators}
+ * @param lastPurge the number of the last {@link ControlRecord.Purge}, or 0
  */
 public record ClusterMetadata(
         int format,
@@ -16,7 +17,8 @@ public record ClusterMetadata(
         long clusterId,
         RestoreOutcome lastRestore,
         long lastRestoreOfFormat3,
-        boolean hasOpenOperators) {
+        boolean hasOpenOperators,
+        long lastPurge) {
 
     /**
      * The outcome of a restore.

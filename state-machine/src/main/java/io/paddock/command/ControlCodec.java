@@ -19,6 +19,7 @@ public final class ControlCodec {
     private static final int VERIFIED_RESTORE = Integer.MAX_VALUE - 8;
     private static final int RESTORE_OUTCOME = Integer.MAX_VALUE - 9;
     private static final int OPEN_OPERATORS = Integer.MAX_VALUE - 10;
+    private static final int PURGE = Integer.MAX_VALUE - 11;
     private static final int CLUSTER_ID = Integer.MAX_VALUE - 16;
     private static final int PROGRESS = 1 << 30;
 
@@ -59,6 +60,8 @@ public final class ControlCodec {
             return batch(CLUSTER_ID, cluster.id(), 1);
         } else if (record instanceof ControlRecord.KeepOpenOperators) {
             return batch(OPEN_OPERATORS, 1, 1);
+        } else if (record instanceof ControlRecord.Purge purge) {
+            return batch(PURGE, purge.number(), 1);
         } else if (record instanceof ControlRecord.RestoreUpload restore) {
             return batch(RESTORE, restore.upload(), 1);
         } else if (record instanceof ControlRecord.RestoreVerified restore) {
@@ -115,7 +118,8 @@ public final class ControlCodec {
                 Math.max(0, origins.incarnationOf(CLUSTER_ID)),
                 isFormat3Later ? ofFormat3 : verified,
                 ofFormat3.upload(),
-                origins.incarnationOf(OPEN_OPERATORS) > 0);
+                origins.incarnationOf(OPEN_OPERATORS) > 0,
+                Math.max(0, origins.incarnationOf(PURGE)));
     }
 
     private static int format(Origins origins, int origin) {

@@ -41,4 +41,7 @@ public sealed interface ControlRecord {
 
     /** Records that the ensemble has run release 0.4.0. Requires {@link FormatFeature#OPEN_OPERATORS}. */
     record KeepOpenOperators() implements ControlRecord {}
+
+    /** Asks every server to remove deleted data from its files. Later purges have higher numbers. Requires {@link FormatFeature#PURGE}. */
+    record Purge(long number) implements ControlRecord {}
 }

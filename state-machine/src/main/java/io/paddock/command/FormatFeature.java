@@ -23,7 +23,8 @@ public enum FormatFeature {
     READ_INDEX(7, "the messages with which `sync` and linearizable reads get a read index"),
     LEASES(7, "the messages with which a leader grants leases"),
     OPEN_OPERATORS(7, "the control record that keeps the operators of 0.4.0"),
-    RAISED_SEQUENCES(7, "the log entry that raises a sequence number");
+    RAISED_SEQUENCES(7, "the log entry that raises a sequence number"),
+    PURGE(7, "the control record that makes all servers purge deleted data");
 
     private final int since;
     private final String description;

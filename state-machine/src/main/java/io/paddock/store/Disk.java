@@ -98,6 +98,9 @@ interface Disk extends AutoCloseable {
     /** See {@link StateStore#compact}; {@code dataBytes} is the data of all znodes in the tables. */
     void compact(long roomBytes, long dataBytes);
 
+    /** See {@link StateStore#rewrite}. */
+    boolean rewrite();
+
     /** Waits for reads in progress, and releases all resources. */
     @Override
     void close();

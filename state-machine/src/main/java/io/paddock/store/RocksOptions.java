@@ -5,6 +5,7 @@ import java.util.List;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
@@ -57,6 +58,7 @@ final class RocksOptions implements AutoCloseable {
     private final ReadOptions readOptions = own(new ReadOptions());
     private final FlushOptions flushAndWait = own(new FlushOptions());
     private final FlushOptions flushInBackground = own(new FlushOptions());
+    private final CompactRangeOptions rewriting = own(new CompactRangeOptions());
 
     /**
      * Limits how fast compactions read. A flush hardly waits for it, because it only reads the new file. Not limited
@@ -74,6 +76,9 @@ final class RocksOptions implements AutoCloseable {
         writeOptions.setDisableWAL(true);
         // The keys of a batch are ordered.
         writeOptions.setMemtableInsertHintPerBatch(true);
+        rewriting
+                .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized)
+                .setCanceled(false);
         flushAndWait.setWaitForFlush(true).setAllowWriteStall(true);
         flushInBackground.setWaitForFlush(false).setAllowWriteStall(true);
     }
@@ -185,6 +190,17 @@ final class RocksOptions implements AutoCloseable {
         return flushInBackground;
     }
 
+    CompactRangeOptions rewriting() {
+        return rewriting;
+    }
+
+    /** Makes a compaction with {@link #rewriting} fail, so that closing need not wait for it. */
+    synchronized void cancelRewriting() {
+        if (rewriting.isOwningHandle()) {
+            rewriting.setCanceled(true);
+        }
+    }
+
     /** Limits how fast compactions read, unless they are urgent. */
     synchronized void pace(long bytesPerSecond) {
         if (!isUrgent && bytesPerSecond != merging.getBytesPerSecond()) {
@@ -200,7 +216,7 @@ final class RocksOptions implements AutoCloseable {
 
     /** Releases the native objects in reverse order. */
     @Override
-    public void close() {
+    public synchronized void close() {
         for (int i = owned.size() - 1; i >= 0; i--) {
             owned.get(i).close();
         }

@@ -486,6 +486,22 @@ final class RocksStateStore implements Disk {
     }
 
     @Override
+    public boolean rewrite() {
+        if (!frozen.isEmpty() || checker.holdsSnapshot()) {
+            return false;
+        }
+        return guard.use("rewrite the tables", () -> {
+            options.setUrgent(true);
+            try {
+                database.compactRange(database.getDefaultColumnFamily(), null, null, options.rewriting());
+                return true;
+            } finally {
+                options.setUrgent(false);
+            }
+        });
+    }
+
+    @Override
     public void compact(long roomBytes, long dataBytes) {
         guard.use("compact", () -> {
             OptionalLong kept =
@@ -502,6 +518,7 @@ final class RocksStateStore implements Disk {
 
     @Override
     public void close() {
+        options.cancelRewriting();
         guard.close(() -> {
             frozen.forEach(RocksFrozenTree::release);
             frozen.clear();

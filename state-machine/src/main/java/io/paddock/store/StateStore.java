@@ -231,6 +231,12 @@ public interface StateStore extends AutoCloseable {
     void compact(long roomBytes);
 
     /**
+     * Rewrites all tables without deleted and replaced records, which needs room for a second store. Returns false instead
+     * while a frozen tree or a check still reads such records. Not for the apply thread.
+     */
+    boolean rewrite();
+
+    /**
      * Writes all finished entries and releases all resources. A second call has no effect. An unfinished entry is lost,
      * possibly with unwritten ones before it, which are still in the Raft log.
      */

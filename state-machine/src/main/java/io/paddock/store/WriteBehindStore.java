@@ -338,6 +338,12 @@ public final class WriteBehindStore implements StateStore {
     }
 
     @Override
+    public boolean rewrite() {
+        flush();
+        return disk.rewrite();
+    }
+
+    @Override
     public void compact(long roomBytes) {
         disk.compact(roomBytes, writer.flushed().dataBytes());
     }

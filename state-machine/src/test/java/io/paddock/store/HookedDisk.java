@@ -137,6 +137,11 @@ final class HookedDisk implements Disk {
     }
 
     @Override
+    public boolean rewrite() {
+        return disk.rewrite();
+    }
+
+    @Override
     public void compact(long roomBytes, long dataBytes) {
         disk.compact(roomBytes, dataBytes);
     }

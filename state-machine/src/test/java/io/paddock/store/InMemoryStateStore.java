@@ -301,6 +301,11 @@ public final class InMemoryStateStore implements StateStore {
     }
 
     @Override
+    public boolean rewrite() {
+        return true;
+    }
+
+    @Override
     public void compact(long roomBytes) {}
 
     @Override

@@ -33,6 +33,7 @@ public final class LogVolume {
     private volatile long bytesSinceSnapshot;
     private volatile long entriesSinceSnapshot;
     private volatile long retainedBytesMax = Long.MAX_VALUE;
+    private volatile long released = -1;
 
     /** @param needed returns the first entry that servers need which fetch a snapshot */
     public LogVolume(LogLimits limits, LongSupplier needed) {
@@ -69,6 +70,11 @@ public final class LogVolume {
         retainedBytesMax = bytes;
     }
 
+    /** Keeps no entry up to this one for lagging followers. Any thread. */
+    public void releaseUpTo(long index) {
+        released = index;
+    }
+
     public boolean isSnapshotDue() {
         return bytesSinceSnapshot >= limits.snapshotBytes() || entriesSinceSnapshot >= limits.snapshotEntries();
     }
@@ -82,6 +88,7 @@ public final class LogVolume {
      */
     long snapshotTaken(long snapshotIndex) {
         long firstNeeded = needed.getAsLong();
+        floor = Math.max(floor, Math.min(released, Math.min(snapshotIndex, firstNeeded - 1)));
         while (!samples.isEmpty()
                 && isBeyondRetention(samples.peekFirst())
                 && !isHeld(samples.peekFirst(), firstNeeded)) {

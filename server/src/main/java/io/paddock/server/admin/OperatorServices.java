@@ -21,6 +21,7 @@ import io.paddock.server.admin.operations.LeadershipMove;
 import io.paddock.server.admin.operations.Operations;
 import io.paddock.server.admin.operations.Operations.Handler;
 import io.paddock.server.admin.operations.OperatorRights;
+import io.paddock.server.admin.operations.PurgeRequest;
 import io.paddock.server.admin.operations.RestoreCoordinator;
 import io.paddock.server.admin.operations.RestoreRequest;
 import io.paddock.server.admin.operations.Sender;
@@ -46,6 +47,8 @@ import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.Replication;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.protocol.DescribeLoad;
+import io.paddock.server.ensemble.protocol.DescribePurge;
+import io.paddock.server.ensemble.protocol.ListBackups;
 import io.paddock.server.ensemble.protocol.VerifyUpload;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.ensemble.replica.PublishedTree;
@@ -133,6 +136,7 @@ public final class OperatorServices implements AutoCloseable {
             Replication replication,
             PublishedState published,
             ConnectionTable connections,
+            Optional<ChangeFeed> changes,
             Executor scans,
             FatalHandler fatal)
             throws IOException {
@@ -144,9 +148,10 @@ public final class OperatorServices implements AutoCloseable {
         this.replication = replication;
         this.published = published;
         this.connections = connections;
-        this.disks = new DiskGuard(config.storage(), membership, replication, published, fatal);
+        this.disks = new DiskGuard(config.storage(), membership, replication, published, changes, fatal);
+        disks.prepare();
         this.past = new PastReadings(
-                config, replication.past(), () -> inLogFiles(positionOf(published), replication), disks.limit(), fatal);
+                config, replication.past(), () -> inLogFiles(positionOf(published), replication), disks.limit(), disks.purge()::isDue, fatal);
         // Discards the requests that arrive while this server stops.
         this.restores = new ThreadPoolExecutor(
                 0,
@@ -231,6 +236,7 @@ public final class OperatorServices implements AutoCloseable {
         ChildPages children = new ChildPages(new ChildNames(published));
         ClientAddresses servers = new ClientAddresses(
                 () -> overview.map(all -> all.members().collect()).orElse(List.of()));
+        PurgeRequest purge = new PurgeRequest(() -> published.machine().metadata(), replication.proposer());
         return request -> switch (request) {
             case FINALIZE_UPGRADE ->
                 (wanted, sender) -> Answer.of(ensemble.formats().finalizeUpgrade(wanted.argument()));
@@ -248,6 +254,11 @@ public final class OperatorServices implements AutoCloseable {
                 };
             case SNAPSHOT -> (wanted, sender) -> snapshots.read(wanted.argument(), sender);
             case PAST -> (wanted, sender) -> past.read(wanted.argument(), sender);
+            case PURGE -> (wanted, sender) -> Answer.of(purge.begin(wanted.argument()));
+            case PURGE_STATUS ->
+                (wanted, sender) -> reading(all -> purge.describe(
+                        all.inquiries().askAll(new DescribePurge()),
+                        all.inquiries().askAll(new ListBackups())));
             case UPLOAD -> upload;
             case RESTORE -> (wanted, sender) -> Answer.of(restore.begin(wanted.argument(), sender));
             case DESCRIBE_TREE -> (wanted, sender) -> restore.describe(wanted.argument());
@@ -317,7 +328,11 @@ public final class OperatorServices implements AutoCloseable {
         MemberFigures members = new MemberFigures(id, status, figures, peers::status);
         OwnLoad load = new OwnLoad(samples, published, sessions);
         OwnAnswers own = new OwnAnswers(
-                sessions, backups, version -> replication.trial().verdictOn(version, restores), load::describe);
+                sessions,
+                backups,
+                version -> replication.trial().verdictOn(version, restores),
+                load::describe,
+                disks.purge()::describe);
         Inquiries inquiries = new Inquiries(id, status, own, peers);
         HealthMonitor health = new HealthMonitor(
                 members,

@@ -10,20 +10,41 @@ import java.util.Map;
  * @param scanPauseMax the longest such pause
  * @param digests between two comparisons of the servers' digests
  * @param marks between two updates of the marks, by which servers notice that another one has lost data
+ * @param pastHour the unit of {@code paddock.pastHours}
  */
-public record Periods(Duration scanPauseMin, Duration scanPauseMax, Duration digests, Duration marks) {
+public record Periods(
+        Duration scanPauseMin, Duration scanPauseMax, Duration digests, Duration marks, Duration pastHour) {
 
     /** The periods in production. */
-    private static final Periods RELEASED =
-            new Periods(Duration.ofSeconds(30), Duration.ofDays(1), Duration.ofSeconds(10), Duration.ofSeconds(5));
+    private static final Periods RELEASED = new Periods(
+            Duration.ofSeconds(30),
+            Duration.ofDays(1),
+            Duration.ofSeconds(10),
+            Duration.ofSeconds(5),
+            Duration.ofHours(1));
 
     /** The system property that selects the short periods, with the value {@code true}. */
     private static final String SHORT_PROPERTY = "io.paddock.shortPeriods";
 
-    private static final Periods SHORT =
-            new Periods(Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofSeconds(1));
+    private static final String PAST_HOUR_PROPERTY = "io.paddock.pastHourMs";
+
+    private static final Periods SHORT = new Periods(
+            Duration.ofSeconds(2),
+            Duration.ofSeconds(2),
+            Duration.ofSeconds(1),
+            Duration.ofSeconds(1),
+            Duration.ofHours(1));
 
     static Periods from(Map<String, String> systemProperties) {
-        return Boolean.parseBoolean(systemProperties.get(SHORT_PROPERTY)) ? SHORT : RELEASED;
+        Periods chosen = Boolean.parseBoolean(systemProperties.get(SHORT_PROPERTY)) ? SHORT : RELEASED;
+        String hourMs = systemProperties.get(PAST_HOUR_PROPERTY);
+        return hourMs == null
+                ? chosen
+                : new Periods(
+                        chosen.scanPauseMin,
+                        chosen.scanPauseMax,
+                        chosen.digests,
+                        chosen.marks,
+                        Duration.ofMillis(Long.parseLong(hourMs)));
     }
 }

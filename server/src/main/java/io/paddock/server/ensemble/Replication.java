@@ -204,10 +204,10 @@ public final class Replication {
     private PastKeeper newPast(ServerConfig config, ServerTimer timer, long applied) throws IOException {
         return new PastKeeper(
                 PastFiles.in(DataDirectory.of(config), membership.raft().logDirectory()),
-                config.storage().past(),
+                config.storage().past().in(config.periods()),
                 applied,
                 System::currentTimeMillis,
-                (delayMs, task) -> timer.later(TimeUnit.MILLISECONDS.toNanos(delayMs), () -> pastThread.execute(task)));
+                task -> timer.later(0, () -> pastThread.execute(task)));
     }
 
     private RaftNode newRaft() {

@@ -4,6 +4,7 @@ import io.paddock.clients.OperatorSecret;
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.Launcher;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -69,6 +70,16 @@ public record DataDirectory(Path root, Path logRoot) {
     /** Exists if this server knows that its ensemble has run release 0.4.0. */
     public Path openOperators() {
         return root.resolve("open-operators");
+    }
+
+    /** Has the number of the last purge that this server has completed. */
+    public Path purged() {
+        return root.resolve("purged");
+    }
+
+    /** The directories whose files go away by themselves within minutes. */
+    public List<Path> temporary() {
+        return List.of(transfers(), replay(), trialStore(), unfinishedStore());
     }
 
     public Path checkpoints() {
@@ -245,5 +256,15 @@ public record DataDirectory(Path root, Path logRoot) {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** Returns the size of a file or a directory. An estimate, because others may be deleting files. */
+    public static long bytesIn(Path path) {
+        File[] children = path.toFile().listFiles();
+        return children == null
+                ? path.toFile().length()
+                : Stream.of(children)
+                        .mapToLong(child -> bytesIn(child.toPath()))
+                        .sum();
     }
 }

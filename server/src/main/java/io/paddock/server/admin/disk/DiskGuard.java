@@ -15,6 +15,8 @@ import io.paddock.server.process.NamedThreads;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.server.storage.past.PastKeeper;
 import io.paddock.session.Owner;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
@@ -34,7 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets the {@link GrowthLimit} from the disks of the voters, and frees space while a disk of this server is tight. Each
+ * Sets the {@link GrowthLimit} from the disks of the voters, and frees space while a disk of this server is tight,
+ * when the past expires, and for a purge. Each
  * of the two jobs has a thread, because a compaction must not delay a measurement.
  */
 public final class DiskGuard implements AutoCloseable {
@@ -52,6 +55,10 @@ public final class DiskGuard implements AutoCloseable {
     private final BooleanSupplier isStoreCorrupt;
     private final VoterDisks voters;
     private final SpaceReclaimer reclaimer;
+    private final Retention retention;
+    private final Purge purge;
+    private final PastKeeper past;
+    private final Leadership leadership;
     private final GrowthLimit limit = new GrowthLimit();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final ExecutorService threads;
@@ -72,12 +79,14 @@ public final class DiskGuard implements AutoCloseable {
             Membership membership,
             Replication replication,
             PublishedState published,
-            FatalHandler fatal) {
+            Optional<ChangeFeed> changes,
+            FatalHandler fatal)
+            throws IOException {
         this.settings = settings;
         this.raft = replication.raft();
         this.published = published;
         this.isStoreCorrupt = membership.admission()::hasCorruptStore;
-        Leadership leadership = replication.leadership();
+        this.leadership = replication.leadership();
         PeerChannel peers = membership.peers();
         // A server without a leader takes no writes, and its TLS handshakes would delay those that find one.
         this.voters = new VoterDisks(
@@ -86,6 +95,9 @@ public final class DiskGuard implements AutoCloseable {
                         ? CompletableFuture.failedFuture(new IOException("this server has no leader"))
                         : peers.status(id).thenApply(DiskGuard::spareBytesIn));
         this.reclaimer = new SpaceReclaimer(replication, new Owner(membership.id(), 0), published);
+        this.retention = new Retention(replication, membership, published);
+        this.purge = new Purge(replication, membership, published, changes);
+        this.past = replication.past();
         this.threads = Executors.newFixedThreadPool(2, new NamedThreads("disk-space", fatal));
     }
 
@@ -102,13 +114,43 @@ public final class DiskGuard implements AutoCloseable {
         return limit;
     }
 
+    /** Returns this server's part in a purge. */
+    public Purge purge() {
+        return purge;
+    }
+
+    /** Deletes a past that has expired while the server was down. Call this before Raft starts. */
+    public void prepare() {
+        try {
+            if (!isStoreCorrupt.getAsBoolean()) {
+                retention.skipDowntime(measure());
+            }
+        } catch (IOException | StoreException failed) {
+            LOG.warn("cannot {} disk space, and will try again: {}", "free", SystemErrors.explain(failed));
+        }
+    }
+
     /** Starts both jobs. Raft must have started. A corrupt store suspends the freeing: its repair may need those files. */
     public void start() {
         threads.execute(() -> repeat("measure", this::decide));
-        threads.execute(() -> repeat(
-                "free",
-                space -> Math.max(
-                        space.pauseMs(Long.MAX_VALUE), isStoreCorrupt.getAsBoolean() ? 0 : reclaimer.step(space))));
+        threads.execute(() -> repeat("free", this::free));
+    }
+
+    private long free(DiskSpace space) throws IOException, InterruptedException {
+        long pauseMs = space.pauseMs(Long.MAX_VALUE);
+        past.expire();
+        if (isStoreCorrupt.getAsBoolean()) {
+            return pauseMs;
+        }
+        long reclaimMs = reclaimer.step(space);
+        if (leadership.role() != Leadership.ServingRole.ALONE) {
+            if (purge.isDue()) {
+                purge.step(space);
+                return RETRY_MS;
+            }
+            retention.step(space);
+        }
+        return Math.max(pauseMs, reclaimMs);
     }
 
     private void repeat(String verb, Round round) {
@@ -117,10 +159,7 @@ public final class DiskGuard implements AutoCloseable {
         try {
             while (!stop.await(pauseMs, TimeUnit.MILLISECONDS)) {
                 try {
-                    pauseMs = round.run(new DiskSpace(
-                            volume(settings.dataDir()),
-                            volume(settings.dataLogDir()),
-                            published.read(StateStore::footprint)));
+                    pauseMs = round.run(measure());
                     hasFailed = false;
                 } catch (IOException | StoreException failed) {
                     if (!hasFailed && stop.getCount() > 0) {
@@ -133,6 +172,11 @@ public final class DiskGuard implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private DiskSpace measure() throws IOException {
+        return new DiskSpace(
+                volume(settings.dataDir()), volume(settings.dataLogDir()), published.read(StateStore::footprint));
     }
 
     /** A {@link java.nio.file.FileStore} would need the mount table, which a chroot may lack. */

@@ -34,6 +34,10 @@ record DiskSpace(Volume data, Volume log, Footprint store) {
             return reserveBytes == 0 ? freeBytes : freeBytes - reserveBytes - neededBytes;
         }
 
+        private Volume plus(long bytes) {
+            return new Volume(freeBytes + bytes, reserveBytes);
+        }
+
         private long marginBytes() {
             return Math.min(MARGIN_BYTES_MAX, reserveBytes / 4);
         }
@@ -54,6 +58,30 @@ record DiskSpace(Volume data, Volume log, Footprint store) {
     boolean isTight() {
         return data.spareBytes(store.workingBytes()) < 3 * Math.min(RESERVE_BYTES_MAX, data.reserveBytes())
                 || log.spareBytes(0) < 3 * Math.min(RESERVE_BYTES_MAX, log.reserveBytes());
+    }
+
+    /**
+     * Returns whether giving up the past helps. A small one frees no useful space, and temporary files displace it only
+     * if writes depend on that.
+     */
+    boolean needsRoomOf(long pastBytes, long temporaryBytes) {
+        long missingBytes = -spareBytes(-1);
+        if (!hasRoomForSnapshot() || (missingBytes > 0 && pastBytes >= missingBytes)) {
+            return true;
+        }
+        // Equal reserves suggest one disk. If they are two, the rule above still protects the log.
+        DiskSpace lasting = new DiskSpace(
+                data.plus(temporaryBytes),
+                log.reserveBytes() == data.reserveBytes() ? log.plus(temporaryBytes) : log,
+                store);
+        long usefulBytes = Math.min(data.marginBytes(), log.marginBytes());
+        return lasting.isTight()
+                && pastBytes >= (lasting.spareBytes(-1) < 0 ? Math.min(SNAPSHOT_BYTES, usefulBytes) : usefulBytes);
+    }
+
+    /** Returns whether a second copy of the store fits. */
+    boolean hasRoomToRewrite() {
+        return hasRoomForSnapshot() && compactionRoomBytes() >= store.tableBytes();
     }
 
     /** Returns the time until the next measurement, in which clients can fill neither these disks nor the fullest other one. */

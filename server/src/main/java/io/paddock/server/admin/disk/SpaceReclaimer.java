@@ -1,12 +1,10 @@
 package io.paddock.server.admin.disk;
 
-import io.paddock.command.Command;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.Replication;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.request.state.PublishedState;
-import io.paddock.server.request.write.ServerRequester;
-import io.paddock.server.request.write.WriteBatcher;
+import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.past.PastKeeper;
 import io.paddock.session.Owner;
 import io.paddock.store.Footprint;
@@ -24,13 +22,13 @@ final class SpaceReclaimer {
 
     private final RaftNode raft;
     private final PastKeeper past;
-    private final WriteBatcher batcher;
+    private final LogMarks marks;
     private final Leadership leadership;
-    private final Owner self;
+
     private final PublishedState published;
 
     private Phase phase = Phase.IDLE;
-    private volatile boolean isMarked;
+
     private boolean hasCompacted;
 
     /** The state at the last snapshot. */
@@ -48,15 +46,15 @@ final class SpaceReclaimer {
     SpaceReclaimer(Replication replication, Owner self, PublishedState published) {
         this.raft = replication.raft();
         this.past = replication.past();
-        this.batcher = replication.batcher();
+        this.marks = new LogMarks(replication.batcher(), self);
         this.leadership = replication.leadership();
-        this.self = self;
+
         this.published = published;
     }
 
     /** Does the next step, if any is needed. Returns the pause before the next one in ms. */
     long step(DiskSpace space) throws IOException, InterruptedException {
-        if (space.isTight() && past.shrink()) {
+        if (space.isTight() && space.needsRoomOf(past.bytes(), temporaryBytes()) && past.shrink()) {
             return 0;
         }
         if (!space.isTight() || !space.hasRoomForSnapshot() || leadership.role() == Leadership.ServingRole.ALONE) {
@@ -64,9 +62,15 @@ final class SpaceReclaimer {
         }
         return switch (phase) {
             case IDLE -> mark(space);
-            case MARKING -> isMarked ? snapshot(space) : 0;
+            case MARKING -> marks.isPending() ? 0 : snapshot(space);
             case COMPACTING -> compact(space);
         };
+    }
+
+    private long temporaryBytes() {
+        return past.files().data().temporary().stream()
+                .mapToLong(DataDirectory::bytesIn)
+                .sum();
     }
 
     private long mark(DiskSpace space) {
@@ -76,16 +80,16 @@ final class SpaceReclaimer {
             // A compaction that did not fit may do so by now.
             return compact(space);
         }
-        isMarked = false;
+
         phase = Phase.MARKING;
-        batcher.add(ServerRequester.write(self, new Command.Sync(), outcome -> isMarked = true));
-        batcher.move();
+        marks.send();
         return 0;
     }
 
     private long snapshot(DiskSpace space) throws IOException, InterruptedException {
         long before = published.zxid();
         raft.releaseSpace(space.retainedLogBytes());
+        past.thin();
         zxid = before;
         long after = published.read(StateStore::footprint).tableBytes();
         // RocksDB may have compacted since the checkpoint, unless the tables have grown by just the empty write.

@@ -136,6 +136,13 @@ final class ServerCheck {
     }
 
     private void backups() {
+        if (stats.get(Stat.PAST_CUT).orElse(0) != 0) {
+            add(
+                    Severity.NOTICE,
+                    "past-short",
+                    "The past of server " + server.id() + " is shorter than `paddock.pastHours`.",
+                    "Its log has the reason. Free disk space, or raise `paddock.pastBytesMax`.");
+        }
         long interval = stats.get(Stat.BACKUP_INTERVAL_SECONDS).orElse(0);
         long overdue = stats.get(Stat.BACKUP_OVERDUE_SECONDS).orElse(0);
         if (stats.get(Stat.BACKUP_FAILED).orElse(0) != 0) {

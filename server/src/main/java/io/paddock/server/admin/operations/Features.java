@@ -34,7 +34,7 @@ public final class Features {
         features.put("linearizable.reads", String.valueOf(config.requests().linearizableReads()));
         features.put("linearizable.sync", "true");
         features.put("past", String.valueOf(config.storage().past().isOn()));
-        past.oldest().ifPresent(base -> features.put("past.since", String.valueOf(base.timeMs())));
+        past.sinceMs().ifPresent(timeMs -> features.put("past.since", String.valueOf(timeMs)));
         features.put("product", "paddock");
         features.put("quotas.enforced", String.valueOf(config.znodes().enforcesQuota()));
         features.put("release", ProductVersion.release());

@@ -135,6 +135,8 @@ public final class Operations implements OperatorActions {
                     CHILDREN,
                     KINDS,
                     PAST,
+                    PURGE,
+                    PURGE_STATUS,
                     CHANGES,
                     DELETE_TREE -> true;
         };

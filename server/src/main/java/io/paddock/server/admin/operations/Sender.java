@@ -54,6 +54,7 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
     boolean maySend(ReservedRequest request) {
         return switch (request.senders()) {
             case ALL -> true;
+            case NAMED -> isNamed();
             case OPERATORS -> isOperator();
             case TRUSTED -> isTrusted();
         };

@@ -17,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 
 /** Collects the changes of a subtree between two moments, with their authors. */
@@ -31,6 +32,7 @@ final class ChangeCollector implements Collector {
     private final Deque<PastRecord> newest = new ArrayDeque<>();
     private long newestChars;
     private boolean hasHidden;
+    private boolean hasExpired;
     private boolean isComplete;
 
     ChangeCollector(PastQuery query, ScratchReplica replica, Viewer viewer, Consumer<PastRecord> result) {
@@ -74,7 +76,9 @@ final class ChangeCollector implements Collector {
 
     private boolean enters(long zxid, long timeMs) {
         isComplete = !query.until().includes(zxid, timeMs);
-        return !isComplete && !query.at().includes(zxid, timeMs);
+        boolean isWanted = !isComplete && !query.at().includes(zxid, timeMs);
+        hasExpired |= isWanted && timeMs < viewer.horizonMs();
+        return isWanted && timeMs >= viewer.horizonMs();
     }
 
     /** A new ACL triggers no watch, so the outcome does not list it. */
@@ -148,6 +152,13 @@ final class ChangeCollector implements Collector {
     @Override
     public Replay.Summary finish() {
         newest.forEach(result);
-        return new Replay.Summary(replica.zxid(), 0, hasHidden ? "ACLs hide some changes from you" : "");
+        StringJoiner remark = new StringJoiner("; ");
+        if (hasExpired) {
+            remark.add(viewer.reach());
+        }
+        if (hasHidden) {
+            remark.add("ACLs hide some changes from you");
+        }
+        return new Replay.Summary(replica.zxid(), 0, remark.toString());
     }
 }

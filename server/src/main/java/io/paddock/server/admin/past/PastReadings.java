@@ -34,6 +34,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,13 +62,20 @@ public final class PastReadings implements AutoCloseable {
     private final PastKeeper past;
     private final Supplier<Position> present;
     private final GrowthLimit disks;
+    private final BooleanSupplier isPurging;
     private final ScheduledThreadPoolExecutor thread;
     private final Map<Long, Reading> open = new ConcurrentHashMap<>();
     private final AtomicBoolean isSweepScheduled = new AtomicBoolean();
 
     /** Has no thread until the first query. */
     public PastReadings(
-            ServerConfig config, PastKeeper past, Supplier<Position> present, GrowthLimit disks, FatalHandler fatal) {
+            ServerConfig config,
+            PastKeeper past,
+            Supplier<Position> present,
+            GrowthLimit disks,
+            BooleanSupplier isPurging,
+            FatalHandler fatal) {
+        this.isPurging = isPurging;
         this.config = config;
         this.past = past;
         this.present = present;
@@ -82,9 +90,10 @@ public final class PastReadings implements AutoCloseable {
     public Answer read(String argument, Sender sender) {
         Matcher followUp = FOLLOW_UP.matcher(argument);
         if (!followUp.matches()) {
-            return PastQuery.parse(argument, Instant.now())
+            Instant now = Instant.now();
+            return PastQuery.parse(argument, now)
                     .filter(query -> ZnodePath.isLegal(query.path()))
-                    .map(query -> begin(query, sender))
+                    .map(query -> begin(query, sender, viewer(sender, now)))
                     .orElse(Answer.of(ErrorCode.BAD_ARGUMENTS));
         }
         Reading reading = open.get(Long.parseLong(followUp.group(1)));
@@ -109,7 +118,7 @@ public final class PastReadings implements AutoCloseable {
         }
     }
 
-    private Answer begin(PastQuery query, Sender sender) {
+    private Answer begin(PastQuery query, Sender sender, Viewer viewer) {
         releaseIdle();
         if (open.values().stream()
                         .filter(other -> other.reader().isNamed() == sender.isNamed())
@@ -128,15 +137,15 @@ public final class PastReadings implements AutoCloseable {
                 sender,
                 past.files().data().replay());
         open.put(reading.id(), reading);
-        reading.runsAs(thread.submit(() -> run(reading, query)));
+        reading.runsAs(thread.submit(() -> run(reading, query, viewer)));
         sweepLater();
         return Answer.of(reading.status().text());
     }
 
-    private void run(Reading reading, PastQuery query) {
+    private void run(Reading reading, PastQuery query, Viewer viewer) {
         boolean hasResult = false;
         try {
-            Replay.Summary summary = replay(reading, query);
+            Replay.Summary summary = replay(reading, query, viewer);
             hasResult = reading.end(State.DONE, summary);
         } catch (QueryRejectedException rejected) {
             reading.end(rejected.state(), rejected.getMessage());
@@ -153,14 +162,15 @@ public final class PastReadings implements AutoCloseable {
         }
     }
 
-    private Replay.Summary replay(Reading reading, PastQuery query) throws IOException, InterruptedException {
+    private Replay.Summary replay(Reading reading, PastQuery query, Viewer viewer)
+            throws IOException, InterruptedException {
         Position now = present.get();
         requireReach(query, now);
         requireWanted(reading);
         Path scratch = past.files().data().replay().resolve("stores");
         PrivateFiles.createFolders(scratch);
         DataDirectory work = new DataDirectory(scratch, scratch);
-        Replay replay = new Replay(past.files(), query, viewer(reading.reader()), Optional.of(now), percent -> {
+        Replay replay = new Replay(past.files(), query, viewer, Optional.of(now), percent -> {
             reading.advance(percent);
             requireWanted(reading);
         });
@@ -176,11 +186,12 @@ public final class PastReadings implements AutoCloseable {
     }
 
     /** A listed operator gets no more than a backup would give it. */
-    private Viewer viewer(Sender sender) {
+    private Viewer viewer(Sender sender, Instant now) {
         return new Viewer(
                 sender.identities(),
                 sender.rights() == Sender.Rights.SUPER
-                        || (sender.isNamed() && config.operators().allowsSnapshots()));
+                        || (sender.isNamed() && config.operators().allowsSnapshots()),
+                now.toEpochMilli() - past.settings().spanMs());
     }
 
     private void requireReach(PastQuery query, Position now) {
@@ -200,6 +211,9 @@ public final class PastReadings implements AutoCloseable {
     private void requireWanted(Reading reading) {
         if (!reading.isRunning() || reading.idleNanos() > IDLE_NANOS) {
             throw new QueryRejectedException(State.FAILED, "the client has stopped waiting for the result");
+        }
+        if (isPurging.getAsBoolean()) {
+            throw new QueryRejectedException(State.OUT_OF_REACH, "this server is purging its past");
         }
         if (disks.spareBytes() < 0) {
             throw new QueryRejectedException(State.FAILED, "the disk of this server is too full for a replay");

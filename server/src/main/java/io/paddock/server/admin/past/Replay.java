@@ -68,10 +68,11 @@ public final class Replay {
 
     /** Replays from a base that is the first store in {@code work}. */
     Summary run(Base base, DataDirectory work, Consumer<PastRecord> result) throws IOException, InterruptedException {
-        String shortfall = base.reaches(query.at())
-                ? ""
+        String reach = base.timeMs() < viewer.horizonMs()
+                ? viewer.reach()
                 : "the past of this server reaches back only to " + Moment.ofTime(base.timeMs()) + ", zxid "
                         + Moment.ofZxid(base.zxid());
+        String shortfall = base.reaches(query.at()) ? "" : reach;
         if (query.kind().hasZnodes() && !shortfall.isEmpty()) {
             throw new QueryRejectedException(
                     PastStatus.State.OUT_OF_REACH, shortfall + "; try another server, or a backup");
@@ -87,7 +88,7 @@ public final class Replay {
             return new Summary(
                     summary.zxid(),
                     summary.timeMs(),
-                    Stream.of(shortfall, summary.remark())
+                    Stream.of(summary.remark().contains(shortfall) ? "" : shortfall, summary.remark())
                             .filter(text -> !text.isEmpty())
                             .collect(Collectors.joining("; ")));
         }

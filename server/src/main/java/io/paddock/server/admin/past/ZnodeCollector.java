@@ -48,7 +48,7 @@ final class ZnodeCollector implements Collector {
             reachedMs = step.outcome().zxid() > replica.zxid() ? timeMs : reachedMs;
             return;
         }
-        reach();
+        reach(timeMs);
         if (step.outcome().error() != ErrorCode.OK) {
             return;
         }
@@ -113,7 +113,7 @@ final class ZnodeCollector implements Collector {
             reachedMs = timeMs;
             return;
         }
-        reach();
+        reach(timeMs);
         if (wantsNumbers) {
             Consumer<String> replaced =
                     path -> addNumber(path, replica.store().znode(path).acl(), 0);
@@ -130,8 +130,13 @@ final class ZnodeCollector implements Collector {
         });
     }
 
-    private void reach() {
+    /** @param nextMs the time of the next transaction */
+    private void reach(long nextMs) {
         if (reachedZxid.isEmpty()) {
+            if (query.kind().hasZnodes()) {
+                viewer.requireReach(
+                        query.at().kind() == Moment.Kind.TIME ? query.at().value() : nextMs);
+            }
             reachedZxid = OptionalLong.of(replica.zxid());
             if (query.kind().hasZnodes() && replica.store().znode(query.path()).exists()) {
                 addZnode(query.path());
@@ -181,7 +186,7 @@ final class ZnodeCollector implements Collector {
 
     @Override
     public Replay.Summary finish() {
-        reach();
+        reach(Long.MAX_VALUE);
         // Another ensemble may have used more numbers after its backup.
         boolean isUnknown = query.kind() == PastQuery.Kind.NUMBERS && isBeforeFirstStep;
         String remark = isUnknown ? "this ensemble began after " + query.at() : "";

@@ -445,11 +445,10 @@ public final class LiveStatus implements ServerStatus {
         gauge.accept(Stat.BACKUP_SCHEDULE_AGE_SECONDS, backups.ageSeconds());
         gauge.accept(Stat.BACKUP_INTERVAL_SECONDS, backups.intervalSeconds());
         gauge.accept(Stat.PAST_BYTES, past.bytes());
+        gauge.accept(Stat.PAST_CUT, past.isCut() ? 1L : 0L);
         gauge.accept(
                 Stat.PAST_BEGIN_TIME_SECONDS,
-                past.oldest()
-                        .map(base -> TimeUnit.MILLISECONDS.toSeconds(base.timeMs()))
-                        .orElse(-1L));
+                past.sinceMs().map(TimeUnit.MILLISECONDS::toSeconds).orElse(-1L));
         gauge.accept(Stat.CHANGE_FEED_BYTES, changes.map(ChangeFeed::bytes).orElse(0L));
         gauge.accept(
                 Stat.CHANGE_FEED_OLDEST_ZXID,

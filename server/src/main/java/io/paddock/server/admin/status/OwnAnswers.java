@@ -3,6 +3,7 @@ package io.paddock.server.admin.status;
 import io.paddock.clients.SessionClient;
 import io.paddock.server.client.limit.ClientName;
 import io.paddock.server.ensemble.protocol.DescribeLoad;
+import io.paddock.server.ensemble.protocol.DescribePurge;
 import io.paddock.server.ensemble.protocol.DescribeSession;
 import io.paddock.server.ensemble.protocol.ListBackups;
 import io.paddock.server.ensemble.protocol.ListWatchers;
@@ -23,13 +24,16 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
     private final Backups backups;
     private final LongFunction<DryRunVerdict> dryRun;
     private final Supplier<DescribeLoad.Reply> load;
+    private final Supplier<DescribePurge.Reply> purge;
 
     /** @param dryRun returns this server's verdict on a version of the uploaded backup, without blocking */
     public OwnAnswers(
             SessionOverview overview,
             Backups backups,
             LongFunction<DryRunVerdict> dryRun,
-            Supplier<DescribeLoad.Reply> load) {
+            Supplier<DescribeLoad.Reply> load,
+            Supplier<DescribePurge.Reply> purge) {
+        this.purge = purge;
         this.overview = overview;
         this.backups = backups;
         this.dryRun = dryRun;
@@ -81,5 +85,10 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
     @Override
     public DryRunVerdict verdict(long version) {
         return dryRun.apply(version);
+    }
+
+    @Override
+    public DescribePurge.Reply purge() {
+        return purge.get();
     }
 }

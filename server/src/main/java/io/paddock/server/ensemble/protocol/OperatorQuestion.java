@@ -13,6 +13,7 @@ public sealed interface OperatorQuestion<R> extends Question<R>
                 CountLimited,
                 DescribeLoad,
                 ListBackups,
+                DescribePurge,
                 VerifyUpload {
     /** A list in a reply has at most so many elements. */
     int ITEMS_MAX = 1000;
@@ -42,6 +43,9 @@ public sealed interface OperatorQuestion<R> extends Question<R>
 
         /** Answers {@link ListBackups}. */
         ListBackups.Reply backups();
+
+        /** Answers {@link DescribePurge}. */
+        DescribePurge.Reply purge();
 
         /** Answers {@link VerifyUpload}. */
         DryRunVerdict verdict(long version);

@@ -42,6 +42,7 @@ public final class QuestionCodec {
             case CONNECTIONS -> ListConnections.parse(subject);
             case LIMITED -> CountLimited.parse(subject);
             case LOAD -> new DescribeLoad();
+            case PURGE -> new DescribePurge();
             case BACKUPS -> new ListBackups();
             case RESTORE -> VerifyUpload.parse(subject);
             case ACCEPTOR_STATE -> new ExchangeAcceptorState(subject);

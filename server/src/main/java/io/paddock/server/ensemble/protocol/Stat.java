@@ -67,6 +67,8 @@ public enum Stat {
     BACKUP_FAILED("condition.backup_failed", ""),
     PAST_BYTES("", "past_bytes"),
     PAST_BEGIN_TIME_SECONDS("", "past_begin_time_seconds"),
+    /** 1 while the past is shorter than promised. */
+    PAST_CUT("condition.past_cut", ""),
     CHANGE_FEED_BYTES("", "change_feed_bytes"),
     CHANGE_FEED_OLDEST_ZXID("", "change_feed_oldest_zxid"),
     CHANGE_FEED_READERS("", "change_feed_readers"),

@@ -10,6 +10,7 @@ public enum Topic {
     LOAD("LOAD"),
     BACKUPS("BACKUPS"),
     RESTORE("RESTORE"),
+    PURGE("PURGE"),
     ACCEPTOR_STATE("TAKEOVER"),
     TRANSACTIONS("TAKEOVER_LOG");
 

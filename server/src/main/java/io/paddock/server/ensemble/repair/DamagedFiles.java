@@ -6,7 +6,6 @@ import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.server.storage.past.PastFiles;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,7 +175,7 @@ record DamagedFiles(DataDirectory data, Space space) {
         for (Path folder : folders()) {
             if (supersededNote().exists()
                     && DurableFiles.exists(folder)
-                    && space.freeBytes(folder) < bytesIn(folder) + SPARE_BYTES) {
+                    && space.freeBytes(folder) < DataDirectory.bytesIn(folder) + SPARE_BYTES) {
                 deleteIfSuperseded();
             }
         }
@@ -185,6 +184,7 @@ record DamagedFiles(DataDirectory data, Space space) {
     /** Returns whether so many bytes fit into the data directory, if necessary after deleting the past and superseded files. */
     boolean makeRoom(long bytes) throws IOException {
         if (space.freeBytes(data.root()) < bytes) {
+            LOG.warn("deleting the past, because a disk is nearly full");
             PastFiles.delete(data);
         }
         return space.freeBytes(data.root()) >= bytes || (deleteIfSuperseded() && space.freeBytes(data.root()) >= bytes);
@@ -227,16 +227,6 @@ record DamagedFiles(DataDirectory data, Space space) {
 
     /** Returns the space that {@link #deleteStore} frees at least. */
     long storeBytes() throws IOException {
-        return bytesIn(data.store(data.newestStore()));
-    }
-
-    /** An estimate, because a compaction or an operator may be deleting files. */
-    private static long bytesIn(Path path) {
-        File[] children = path.toFile().listFiles();
-        return children == null
-                ? path.toFile().length()
-                : Stream.of(children)
-                        .mapToLong(child -> bytesIn(child.toPath()))
-                        .sum();
+        return DataDirectory.bytesIn(data.store(data.newestStore()));
     }
 }

@@ -15,6 +15,8 @@ public enum ReservedRequest {
     BACKUP(Verb.SET, "backup", Senders.OPERATORS),
     SNAPSHOT(Verb.GET, "snapshot", Senders.OPERATORS),
     PAST(Verb.GET, "past", Senders.TRUSTED),
+    PURGE(Verb.SET, "purge", Senders.NAMED),
+    PURGE_STATUS(Verb.GET, "purge-status", Senders.NAMED),
     UPLOAD(Verb.OTHER, "upload", Senders.OPERATORS),
     RESTORE(Verb.SET, "restore", Senders.OPERATORS),
     DESCRIBE_TREE(Verb.GET, "restore", Senders.OPERATORS),
@@ -38,6 +40,8 @@ public enum ReservedRequest {
 
     /** The clients that may send a request. */
     public enum Senders {
+        /** Super users and listed operators. */
+        NAMED,
         /** Operators, except those on other machines that only open ACLs make one. */
         TRUSTED,
         OPERATORS,

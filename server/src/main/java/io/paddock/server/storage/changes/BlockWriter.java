@@ -53,6 +53,11 @@ final class BlockWriter {
         return true;
     }
 
+    /** Deletes all changes so far. */
+    void erase() throws IOException {
+        restart(end);
+    }
+
     private void restart(Mark mark) throws IOException {
         changes = new ByteWriter(0);
         log.restart(mark);

@@ -77,6 +77,16 @@ public final class ChangeFeed implements AutoCloseable {
         recorder.replaced(position);
     }
 
+    /** Begins to delete all changes that were applied so far. Readers must then read the tree again. */
+    public void erase() {
+        recorder.erase();
+    }
+
+    /** Makes {@link #erase} durable. Returns false if it is still in progress. */
+    public boolean finishErasing() throws IOException {
+        return recorder.finishErasing();
+    }
+
     /** Returns whether changes are available. They are not until a restarted server has reached its last state. */
     public boolean isReady() {
         return recorder.log().isPresent();

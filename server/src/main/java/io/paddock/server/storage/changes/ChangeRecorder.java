@@ -2,6 +2,7 @@ package io.paddock.server.storage.changes;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.machine.Decision;
+import io.paddock.raft.DurableFiles;
 import io.paddock.store.Position;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ final class ChangeRecorder {
     private final Queue<Applied> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong queuedBytes = new AtomicLong();
     private volatile Runnable onRecorded = () -> {};
+    private volatile boolean isEraseDue;
     private volatile boolean isIdle;
     private volatile boolean isClosing;
     private volatile boolean hasFailed;
@@ -109,12 +111,37 @@ final class ChangeRecorder {
         return log;
     }
 
+    /** See {@link ChangeFeed#erase}. */
+    void erase() {
+        isEraseDue = true;
+        LockSupport.unpark(thread);
+    }
+
+    /** See {@link ChangeFeed#finishErasing}. */
+    boolean finishErasing() throws IOException {
+        if (hasFailed) {
+            DurableFiles.deleteTree(folder);
+            return true;
+        }
+        if (isEraseDue) {
+            return false;
+        }
+        DurableFiles.forceDirectory(folder);
+        return true;
+    }
+
     private void run() {
         try (ChangeLog opened = ChangeLog.open(folder, limits.bytesMax(), limits.aclBytesMax())) {
             BlockWriter writer = new BlockWriter(opened);
             long writtenNanos = System.nanoTime();
             while (!isClosing) {
+                boolean erases = isEraseDue;
                 takeAll(opened, writer);
+                if (erases) {
+                    writer.erase();
+                    isEraseDue = false;
+                    onRecorded.run();
+                }
                 if (writer.hasChanges() || System.nanoTime() - writtenNanos >= QUIET_NANOS) {
                     writer.write();
                     writtenNanos = System.nanoTime();

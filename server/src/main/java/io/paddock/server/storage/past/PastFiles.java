@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -101,12 +102,17 @@ public record PastFiles(DataDirectory data, KeptLog log) {
 
     /** Deletes all that a replay from this base does not need, including the remains of a crash. */
     void deleteBefore(Base oldest) throws IOException {
-        deleteBases(data, oldest.index());
+        deleteBases(data, base -> base.index() < oldest.index());
         NavigableMap<Long, Path> segments = log.keptSegments();
         for (Path segment : segments.headMap(Objects.requireNonNullElse(segments.floorKey(oldest.index() + 1), 0L))
                 .values()) {
             Files.delete(segment);
         }
+    }
+
+    /** Deletes a base between two others. */
+    void deleteBase(Base base) throws IOException {
+        deleteBases(data, base::equals);
     }
 
     /** Deletes the past if a disk has filled before the server could free it, because a start must write. */
@@ -115,22 +121,22 @@ public record PastFiles(DataDirectory data, KeptLog log) {
         if (Stream.of(data.past().toFile(), data.pastLog().toFile())
                 .anyMatch(
                         directory -> directory.getTotalSpace() > 0 && freeBytes.applyAsLong(directory) < START_BYTES)) {
-            LOG.info("deleting the past, because a disk is nearly full");
+            LOG.warn("deleting the past, because a disk is nearly full");
             delete(data);
         }
     }
 
     /** Deletes the whole past. */
     public static void delete(DataDirectory data) throws IOException {
-        deleteBases(data, Long.MAX_VALUE);
+        deleteBases(data, base -> true);
         DurableFiles.deleteTree(data.past());
         DurableFiles.deleteTree(data.pastLog());
     }
 
     /** A base first loses its name, so that a crash leaves no incomplete one, and none without its log. */
-    private static void deleteBases(DataDirectory data, long beforeIndex) throws IOException {
+    private static void deleteBases(DataDirectory data, Predicate<Base> isDoomed) throws IOException {
         for (Base base : kept(data)) {
-            if (base.index() < beforeIndex) {
+            if (isDoomed.test(base)) {
                 Path doomed = data.past().resolve(base.name() + ".deleted");
                 DurableFiles.deleteTree(doomed);
                 Files.move(base.directory(), doomed, StandardCopyOption.ATOMIC_MOVE);

@@ -2,6 +2,7 @@ package io.paddock.server.storage.past;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.past.Moment;
+import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.PastSettings;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.store.Position;
@@ -18,7 +19,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,24 +32,29 @@ import org.slf4j.LoggerFactory;
 public final class PastKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PastKeeper.class);
 
+    private static final String GAP = "its log does not continue the earlier part";
+
     private final PastFiles files;
     private final PastSettings settings;
     private final LongSupplier nowMs;
-    private final Scheduler scheduler;
+    private final Executor thread;
     private volatile Optional<Base> oldest = Optional.empty();
     private volatile long bytes;
 
+    /** The time of the first transaction that this start has noticed. */
+    private volatile long firstWriteMs = Long.MAX_VALUE;
+
+    /** The time before which the past was given up early, or 0. */
+    private volatile long cutMs;
+
     @GuardedBy("this")
-    private boolean isExpiryScheduled;
+    private long nextWarningMs;
+
+    /** The time from which the oldest base is not needed. */
+    private volatile long expiryMs = Long.MAX_VALUE;
 
     @GuardedBy("this")
     private boolean isClosed;
-
-    /** Runs tasks later, in a thread that may wait for the disk. */
-    public interface Scheduler {
-        /** Runs a task once. */
-        void later(long delayMs, Runnable task);
-    }
 
     private interface Update {
         void run() throws IOException;
@@ -59,12 +65,12 @@ public final class PastKeeper implements AutoCloseable {
      *
      * @param applied the last entry in the store
      */
-    public PastKeeper(PastFiles files, PastSettings settings, long applied, LongSupplier nowMs, Scheduler scheduler)
+    public PastKeeper(PastFiles files, PastSettings settings, long applied, LongSupplier nowMs, Executor thread)
             throws IOException {
         this.files = files;
         this.settings = settings;
         this.nowMs = nowMs;
-        this.scheduler = scheduler;
+        this.thread = thread;
         List<Base> kept = PastFiles.kept(files.data());
         boolean isAhead = kept.stream().anyMatch(base -> base.index() > applied);
         // An operator has moved the log to another dataLogDir, or deleted only the past there.
@@ -72,6 +78,9 @@ public final class PastKeeper implements AutoCloseable {
                 && files.log().keptSegments().isEmpty();
         if (!settings.isOn() || isAhead || lacksLog || files.log().firstLive().isEmpty()) {
             PastFiles.delete(files.data());
+            if (settings.isOn() && kept.stream().anyMatch(base -> !base.isEmpty())) {
+                warnOfCut(nowMs.getAsLong(), GAP);
+            }
         }
     }
 
@@ -85,6 +94,31 @@ public final class PastKeeper implements AutoCloseable {
         return oldest;
     }
 
+    /** Returns the settings. */
+    public PastSettings settings() {
+        return settings;
+    }
+
+    /** Returns the earliest time for which the past answers, or 0 if it has all transactions. Does not wait. */
+    public Optional<Long> sinceMs() {
+        long horizonMs = horizonMs();
+        return oldest.map(base -> base.isEmpty() && firstWriteMs >= horizonMs ? 0 : Math.max(base.timeMs(), horizonMs));
+    }
+
+    private long horizonMs() {
+        return nowMs.getAsLong() - settings.spanMs();
+    }
+
+    /** Records the time of a transaction. */
+    public synchronized void noteWrite(long timeMs) {
+        firstWriteMs = Math.min(firstWriteMs, timeMs);
+    }
+
+    /** Returns whether the past lacks a part that it had, and that nobody has asked to delete. Does not wait. */
+    public boolean isCut() {
+        return cutMs != 0 && cutMs > horizonMs();
+    }
+
     /** Returns the disk space of the past before the newest checkpoint. Does not wait. */
     public long bytes() {
         return bytes;
@@ -92,7 +126,7 @@ public final class PastKeeper implements AutoCloseable {
 
     /** Looks at the files soon, because Raft has started or has replaced its log. */
     public void logChanged() {
-        scheduler.later(0, () -> update(this::closeGap));
+        thread.execute(() -> update(this::closeGap));
     }
 
     /** Keeps a new checkpoint. Call this before Raft purges the log for it. */
@@ -113,8 +147,50 @@ public final class PastKeeper implements AutoCloseable {
         if (kept.size() < 2) {
             return false;
         }
-        update(() -> files.deleteBefore(kept.get(1)));
+        update(() -> {
+            files.deleteBefore(kept.get(1));
+            beginAt(kept.get(1), "a disk is running out of space");
+        });
         return PastFiles.kept(files.data()).size() < kept.size();
+    }
+
+    /** Deletes the base before the newest one if its neighbours are close. The past stays as long as it is. */
+    public void thin() {
+        update(() -> {
+            List<Base> kept = PastFiles.kept(files.data());
+            int last = kept.size() - 1;
+            if (last >= 2 && kept.get(last).timeMs() - kept.get(last - 2).timeMs() < settings.stepMs()) {
+                files.deleteBase(kept.get(last - 1));
+            }
+        });
+    }
+
+    /** Deletes everything that Raft does not keep, for a purge. */
+    public synchronized void forget() throws IOException {
+        if (isClosed) {
+            throw new IOException("the server is stopping");
+        }
+        PastFiles.delete(files.data());
+        DurableFiles.forceDirectory(files.data().logRoot());
+        oldest = Optional.empty();
+        cutMs = 0;
+        update(this::closeGap);
+    }
+
+    private synchronized void beginAt(Base base, String reason) {
+        if (oldest.filter(before -> before.index() < base.index()).isPresent() && base.timeMs() > horizonMs()) {
+            warnOfCut(base.timeMs(), reason);
+        }
+        oldest = Optional.of(base);
+    }
+
+    /** A busy server is at its limit all the time, so this logs once an hour. */
+    private synchronized void warnOfCut(long timeMs, String reason) {
+        cutMs = timeMs;
+        if (nowMs.getAsLong() >= nextWarningMs) {
+            nextWarningMs = nowMs.getAsLong() + settings.hourMs();
+            LOG.warn("the past of this server now reaches back only to {}, because {}", Moment.ofTime(timeMs), reason);
+        }
     }
 
     /** See {@link PastFiles#linkBase}. */
@@ -142,6 +218,7 @@ public final class PastKeeper implements AutoCloseable {
         } catch (IOException | UncheckedIOException | UnsupportedOperationException | StoreException failed) {
             oldest = Optional.empty();
             bytes = 0;
+            cutMs = nowMs.getAsLong();
             try {
                 PastFiles.delete(files.data());
             } catch (IOException alsoFailed) {
@@ -159,7 +236,7 @@ public final class PastKeeper implements AutoCloseable {
             oldest = Optional.empty();
             return;
         }
-        long horizonMs = nowMs.getAsLong() - TimeUnit.HOURS.toMillis(settings.hours());
+        long horizonMs = horizonMs();
         NavigableMap<Long, Path> segments = files.log().keptSegments();
         Set<Object> counted = new HashSet<>();
         int first = kept.size() - 1;
@@ -176,13 +253,11 @@ public final class PastKeeper implements AutoCloseable {
             }
             total += more;
         }
-        oldest = Optional.of(kept.get(first));
+        beginAt(kept.get(0), GAP);
+        beginAt(kept.get(first), "it exceeds paddock.pastBytesMax");
         bytes = total;
         files.deleteBefore(kept.get(first));
-        if (first + 1 < kept.size() && !isExpiryScheduled) {
-            isExpiryScheduled = true;
-            scheduler.later(kept.get(first + 1).timeMs() - horizonMs, this::expire);
-        }
+        expiryMs = first + 1 < kept.size() ? kept.get(first + 1).timeMs() + settings.spanMs() : Long.MAX_VALUE;
     }
 
     /** Returns the size of the files that were not counted under another name. */
@@ -195,9 +270,12 @@ public final class PastKeeper implements AutoCloseable {
         return sum;
     }
 
-    private synchronized void expire() {
-        isExpiryScheduled = false;
-        update(() -> {});
+    /** Deletes the part that has become too old, if any. Call this periodically: a timer would miss a change of the clock. */
+    public void expire() {
+        if (nowMs.getAsLong() >= expiryMs) {
+            expiryMs = Long.MAX_VALUE;
+            update(() -> {});
+        }
     }
 
     /** Waits for a change of the files that is in progress, and makes no further one. */

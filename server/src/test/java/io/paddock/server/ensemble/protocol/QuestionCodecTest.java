@@ -46,6 +46,10 @@ final class QuestionCodecTest {
                     List.of(new SessionClient(31, 4, "10.0.0.7", 4711, 900, List.of("digest:ann")))),
             new Example<>("limited", new CountLimited(List.of("digest:ann", "10.0.0.0/8")), List.of(2, 0)),
             new Example<>(
+                    "purge",
+                    new DescribePurge(),
+                    new DescribePurge.Reply(7, "its disk is full", List.of("/data/damaged"))),
+            new Example<>(
                     "load",
                     new DescribeLoad(),
                     new DescribeLoad.Reply(

@@ -3,6 +3,7 @@ package io.paddock.server.storage.past;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.config.PastSettings;
+import io.paddock.server.process.LogRecorder;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.store.Position;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,8 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PastKeeperTest {
     private static final long HOUR_MS = 3_600_000;
     private static final PastSettings ROOMY = new PastSettings(24, 1 << 20);
-
-    private final NavigableMap<Long, Runnable> timers = new TreeMap<>();
 
     @TempDir
     private Path directory;
@@ -46,8 +44,7 @@ final class PastKeeperTest {
     }
 
     private void start(PastSettings settings) throws IOException {
-        keeper = new PastKeeper(
-                files, settings, next - 1, () -> nowMs, (delayMs, task) -> timers.put(nowMs + delayMs, task));
+        keeper = new PastKeeper(files, settings, next - 1, () -> nowMs, Runnable::run);
     }
 
     private void snapshots(int count) throws IOException {
@@ -69,19 +66,19 @@ final class PastKeeperTest {
     }
 
     @Test
-    void anIdleServerDeletesItsPastOnTimeAndThenHasNoTimer() throws IOException {
+    void anIdleServerDeletesItsPastOnTime() throws IOException {
         start(ROOMY);
         snapshots(2);
         Map<Long, List<Long>> byHour = new TreeMap<>();
 
-        while (!timers.isEmpty()) {
-            nowMs = timers.firstKey();
-            timers.pollFirstEntry().getValue().run();
+        for (nowMs = 24 * HOUR_MS; nowMs <= 26 * HOUR_MS; nowMs += HOUR_MS) {
+            keeper.expire();
             byHour.put(nowMs / HOUR_MS, bases());
         }
 
-        assertThat(byHour).isEqualTo(Map.of(25L, List.of(9L, 19L), 26L, List.of(19L)));
+        assertThat(byHour).isEqualTo(Map.of(24L, List.of(-1L, 9L, 19L), 25L, List.of(9L, 19L), 26L, List.of(19L)));
         assertThat(files.log().keptSegments()).doesNotContainKey(0L);
+        assertThat(keeper.isCut()).isFalse();
     }
 
     @Test
@@ -93,6 +90,7 @@ final class PastKeeperTest {
         assertThat(bases()).containsExactly(19L, 29L, 39L);
         assertThat(files.log().keptSegments()).containsOnlyKeys(20L, 30L);
         assertThat(keeper.bytes()).isEqualTo(2000);
+        assertThat(keeper.isCut()).isTrue();
     }
 
     @Test
@@ -100,7 +98,10 @@ final class PastKeeperTest {
         start(ROOMY);
         snapshots(2);
 
-        assertThat(keeper.shrink()).isTrue();
+        try (LogRecorder log = LogRecorder.of(PastKeeper.class)) {
+            assertThat(keeper.shrink()).isTrue();
+            assertThat(log.texts()).singleElement().asString().endsWith("a disk is running out of space");
+        }
         assertThat(bases()).containsExactly(9L, 19L);
         assertThat(keeper.shrink()).isTrue();
         assertThat(keeper.shrink()).isFalse();
@@ -163,6 +164,17 @@ final class PastKeeperTest {
         snapshots(1);
 
         assertThat(files.log().keptSegments().get(0L)).hasSize(1234);
+    }
+
+    @Test
+    void thinningKeepsTheBeginningAndTheWholeLog() throws IOException {
+        start(ROOMY);
+        snapshots(3);
+
+        keeper.thin();
+
+        assertThat(bases()).containsExactly(-1L, 9L, 29L);
+        assertThat(files.log().keptSegments()).containsOnlyKeys(0L, 10L, 20L);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.paddock.shell.command.dispatch;
 import io.paddock.shell.command.ExpectedWord;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.backup.LogCommand;
+import io.paddock.shell.command.backup.PurgeCommand;
 import io.paddock.shell.command.backup.RestoreCommand;
 import io.paddock.shell.command.backup.SnapshotCommand;
 import io.paddock.shell.command.ensemble.ConfigCommand;
@@ -118,6 +119,7 @@ public final class CommandTable {
             "mv",
             "plan",
             "printwatches",
+            "purge",
             "put",
             "pwd",
             "quit",
@@ -208,6 +210,7 @@ public final class CommandTable {
             case "grep" -> new GrepCommand();
             case "lock", "elect" -> new LockCommand(name);
             case "put" -> new PutCommand();
+            case "purge" -> new PurgeCommand();
             case "pwd" -> new PwdCommand();
             case "rm" -> new RemoveCommand();
             case "expire-session" -> new ExpireSessionCommand();

@@ -55,6 +55,7 @@ public final class LogSegment {
     private final SizeInBytes entryBytesMax;
     private final SegmentedRaftLogMetrics metrics;
     private volatile boolean isOpen;
+    private volatile boolean isFull;
     private volatile SegmentEntries entries;
 
     private LogSegment(
@@ -250,9 +251,14 @@ public final class LogSegment {
         return entry;
     }
 
-    /** The length of the file up to the end of the last entry. */
+    /** The length of the file up to the end of the last entry. Ratis uses that of an open segment only to close it. */
     long getTotalFileSize() {
-        return entries.endOffset();
+        return isFull && isOpen ? Integer.MAX_VALUE : entries.endOffset();
+    }
+
+    /** Lets the next entry begin another segment. Any thread. */
+    void markFull() {
+        isFull = hasEntries();
     }
 
     /** The bytes of the entries that the heap has. */
