@@ -4,7 +4,7 @@ import {test} from 'node:test';
 import {OPEN, parseAcl} from '../../main/resources/io/paddock/server/http/console/acl.js';
 import {FILE_FORMATS, fileOf} from '../../main/resources/io/paddock/server/http/console/export-file.js';
 import {Failure} from '../../main/resources/io/paddock/server/http/console/failure.js';
-import {lateAclWarnings, planOf, stepOf} from '../../main/resources/io/paddock/server/http/console/plan.js';
+import {guardedRestore, lateAclWarnings, planOf, stepOf} from '../../main/resources/io/paddock/server/http/console/plan.js';
 import {recordsIn} from '../../main/resources/io/paddock/server/http/console/records.js';
 import {znodesIn} from '../../main/resources/io/paddock/server/http/console/source.js';
 
@@ -110,4 +110,17 @@ test('a time in a name is not taken for a sequence number', async () => {
 
   assert.equal(changes[0].after.nextSequence, undefined);
   assert.match(warnings[0], /do not continue after 1798113600/);
+});
+
+test('a restore keeps later znodes and passwords', () => {
+  const state = (czxid, id) => ({stat: {czxid}, acl: [{scheme: 'digest', id, permissions: 'r'}]});
+  const before = state('0x1', 'shop:new');
+  const guard = (action, after, restoresAcls = false) =>
+    guardedRestore({changes: [{action, path: '/a', before, after}], warnings: []}, before.acl, restoresAcls).changes.length;
+
+  assert.throws(() => guard('set', state('0x2', 'shop:new')), failureWith('has taken the name of /a'));
+  assert.throws(() => guard('create', state('0x1', 'shop:old')), failureWith('a password of shop'));
+  assert.equal(guard('set', state('0x1', 'shop:old')), 1);
+  assert.equal(guard('setAcl', state('0x1', 'shop:old')), 0);
+  assert.equal(guard('setAcl', state('0x1', 'shop:old'), true), 1);
 });

@@ -2,6 +2,7 @@ package io.paddock.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetSocketAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -44,5 +45,17 @@ class ClientsTest {
 
         assertThat(client.line()).isEqualTo("-7 2 ::1 4000 15\tx509:CN=a b,O=c\tsasl:d");
         assertThat(SessionClient.parse(client.line().replace("15", "15 later"))).isEqualTo(client);
+    }
+
+    @Test
+    void aSecretIsOnlyForTheAddressOfItsServer() {
+        InetSocketAddress own = new InetSocketAddress("127.0.0.1", 2181);
+        String text = OperatorSecret.text("operator-secret:abc", List.of(own));
+
+        assertThat(OperatorSecret.credentialFor(own, text)).contains("digest:operator-secret:abc");
+        assertThat(OperatorSecret.credentialFor(new InetSocketAddress("127.0.0.1", 2182), text))
+                .isEmpty();
+        assertThat(OperatorSecret.credentialFor(new InetSocketAddress("127.0.0.2", 2181), text))
+                .isEmpty();
     }
 }

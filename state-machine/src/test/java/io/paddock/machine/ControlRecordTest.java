@@ -37,6 +37,10 @@ class ControlRecordTest {
                 .isEqualTo("01f7ffffff07ac02010000");
         assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.RejectUpload(300))))
                 .isEqualTo("01f6ffffff07ac02010000");
+        assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.KeepOpenOperators())))
+                .isEqualTo("01f5ffffff0701010000");
+        assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.Purge(300))))
+                .isEqualTo("01f4ffffff07ac02010000");
     }
 
     @Test

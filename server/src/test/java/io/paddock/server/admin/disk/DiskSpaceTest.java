@@ -67,4 +67,18 @@ class DiskSpaceTest {
         assertThat(space(100_000, freeMib, 0, -1).pauseMs(voters.leastSpareBytes()))
                 .isEqualTo(pauseMs);
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "703,300,105,false",
+        "703,300,0,true",
+        "703,2,0,false",
+        "150,300,700,true",
+        "10,2,0,false",
+        "10,20,0,true"
+    })
+    void thePastGoesOnlyIfThatFreesUsefulSpace(long freeMib, long pastMib, long temporaryMib, boolean goes) {
+        assertThat(space(1600, freeMib, 0, -1).needsRoomOf(pastMib << 20, temporaryMib << 20))
+                .isEqualTo(goes);
+    }
 }

@@ -47,7 +47,17 @@ public final class RawClient implements AutoCloseable {
 
     /** Opens a connection without sending anything. */
     public static RawClient connect(InetSocketAddress server) throws IOException {
+        return connect(server, new Socket());
+    }
+
+    /** The same from another address of this machine. */
+    public static RawClient connectFrom(String source, InetSocketAddress server) throws IOException {
         Socket socket = new Socket();
+        socket.bind(new InetSocketAddress(source, 0));
+        return connect(server, socket);
+    }
+
+    private static RawClient connect(InetSocketAddress server, Socket socket) throws IOException {
         socket.connect(server, CONNECT_TIMEOUT_MS);
         socket.setTcpNoDelay(true);
         RawClient client = new RawClient(server, socket);

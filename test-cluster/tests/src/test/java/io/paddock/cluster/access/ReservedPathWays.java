@@ -52,6 +52,12 @@ final class ReservedPathWays {
                 way("path SNAPSHOT", Who.OPERATORS, (client, server) -> parts(client, freeze(client)))
                         .showingSecret(),
                 way("path PAST", Who.OPERATORS, ReservedPathWays::past).showingSecret(),
+                way(
+                        "path PURGE",
+                        Who.NAMED_OPERATORS,
+                        (client, server) -> set(client, "purge", "invalid"),
+                        Code.BADARGUMENTS),
+                way("path PURGE_STATUS", Who.NAMED_OPERATORS, (client, server) -> get(client, "purge-status")),
                 way("path DESCRIBE_TREE", Who.OPERATORS, (client, server) -> get(client, "restore")),
                 way(
                         "path REMOVE_RESERVED",
@@ -121,6 +127,10 @@ final class ReservedPathWays {
                     return refusedUnless(get(client, "top").contains(path), "");
                 }),
                 way("path CHILDREN", Who.READERS, (client, server) -> get(client, "children/1000=" + KAFKA)),
+                way(
+                        "opcode SET_DATA, a sequence number",
+                        Who.OWNERS,
+                        (client, server) -> set(client, "sequence" + KAFKA, "1")),
                 way("path KINDS", Who.READERS, (client, server) -> get(client, "kinds" + KAFKA)),
                 way("path CHANGES", Who.READERS, ReservedPathWays::changes),
                 way(

@@ -6,6 +6,8 @@ import java.util.Set;
 enum Who {
     NOBODY,
     SUPER_USER,
+    /** The super user and listed operators. */
+    NAMED_OPERATORS,
     OPERATORS,
     /** Those with all permissions on {@code /kafka}. */
     OWNERS,
@@ -27,6 +29,8 @@ enum Who {
                 server.listsOperators()
                         ? Set.of(Caller.SUPER_USER, Caller.LISTED_OPERATOR).contains(caller)
                         : isAdministrator;
+            case NAMED_OPERATORS ->
+                caller == Caller.SUPER_USER || (server.listsOperators() && caller == Caller.LISTED_OPERATOR);
             case OWNERS -> isAdministrator || caller == Caller.OWNER;
             case READERS -> isAdministrator || caller == Caller.OWNER || caller == Caller.READER;
             case USERS_OF_ROOT -> isAdministrator || server.isRootOpen();

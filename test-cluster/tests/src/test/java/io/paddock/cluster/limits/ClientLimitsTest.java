@@ -1,5 +1,6 @@
 package io.paddock.cluster.limits;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
@@ -14,6 +15,7 @@ import io.paddock.cluster.wire.Request;
 import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.wire.WireWriter;
 import io.paddock.cluster.wire.Xid;
+import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.shell.EmbeddedShell;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +23,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -112,15 +118,15 @@ final class ClientLimitsTest {
     }
 
     @Test
-    void slowedConnectionsShareTheRateAndOutliveTheirSessionTimeoutWithoutAPing() throws Exception {
+    void slowedConnectionsShareTheRate() throws Exception {
         shell(1, "limit slow digest:slow --rate 20");
         awaitLimits(true);
         List<Request> requests = IntStream.rangeClosed(1, 60)
                 .mapToObj(xid -> xid % 2 == 0 ? Requests.setData(xid, "/", "") : Requests.exists(xid, "/"))
                 .toList();
         long beginNanos = System.nanoTime();
-        try (RawClient one = logIn(2, "slow", TIMEOUT_MS);
-                RawClient other = logIn(2, "slow", 4000)) {
+        try (RawClient one = logIn(2, "slow", 120_000);
+                RawClient other = logIn(2, "slow", 120_000)) {
             other.send(requests);
             one.send(requests);
 
@@ -136,7 +142,7 @@ final class ClientLimitsTest {
 
     @Test
     void aBacklogOfLargeAndSmallRequestsIsAnsweredOnceTheLimitExpires() throws Exception {
-        try (RawClient client = logIn(1, "brief", TIMEOUT_MS)) {
+        try (RawClient client = logIn(1, "brief", 120_000)) {
             shell(1, "limit slow digest:brief --rate 1 --for 2s");
 
             client.send(IntStream.rangeClosed(1, 500)
@@ -146,6 +152,61 @@ final class ClientLimitsTest {
             assertThat(client.takeReply(500, soon()).error()).isZero();
             assertThat(shell(1, "limit")).isEqualTo("No client is limited\n");
         }
+    }
+
+    @Test
+    void aBacklogKeepsTheSessionOfAPingingClientButNotThatOfAHungOne() throws Exception {
+        shell(1, "limit slow digest:late --rate 5");
+        awaitLimits(true);
+        try (OfficialClient observer = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS);
+                OfficialClient alive = OfficialClient.connect(ensemble.connectString(), 9000);
+                RawClient hung = logIn(2, "late", 12_000)) {
+            alive.zookeeper().create("/alive", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            alive.zookeeper().addAuthInfo("digest", "late:pw".getBytes(UTF_8));
+            String path = "/" + "p".repeat(200);
+            IntStream.range(0, 2000)
+                    .forEach(i -> alive.zookeeper().exists(path, false, (code, name, context, stat) -> {}, null));
+            hung.call(Requests.create(1, "/hung", "", 1), soon());
+            CountDownLatch gone = deletionOf("/hung", observer);
+
+            hung.send(IntStream.range(2, 2000)
+                    .mapToObj(xid -> Requests.exists(xid, path))
+                    .toList());
+
+            assertThat(gone.await(1, TimeUnit.MINUTES)).isTrue();
+            assertThat(observer.zookeeper().exists("/alive", false)).isNotNull();
+            shell(1, "limit remove digest:late");
+        }
+    }
+
+    @Test
+    void aBlockedClientLosesItsLockAlthoughItKeepsReconnecting() throws Exception {
+        try (OfficialClient observer = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS);
+                OfficialClient holder =
+                        OfficialClient.connect(ensemble.server(1).connectString(), 8000)) {
+            holder.zookeeper().addAuthInfo("digest", "holder:pw".getBytes(UTF_8));
+            holder.zookeeper().create("/held", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+            CountDownLatch gone = deletionOf("/held", observer);
+
+            shell(1, "limit block digest:holder");
+
+            assertThat(gone.await(1, TimeUnit.MINUTES)).isTrue();
+        }
+    }
+
+    private static CountDownLatch deletionOf(String path, OfficialClient observer) throws Exception {
+        CountDownLatch gone = new CountDownLatch(1);
+        observer.zookeeper().sync(path);
+        observer.zookeeper()
+                .getData(
+                        path,
+                        event -> {
+                            if (path.equals(event.getPath())) {
+                                gone.countDown();
+                            }
+                        },
+                        null);
+        return gone;
     }
 
     @Test

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** Imports ZooKeeper's files into a server that is not running. */
-final class ZooKeeperImport {
+public final class ZooKeeperImport {
     private ZooKeeperImport() {}
 
-    static void copy(Path from, Path to) throws IOException {
+    public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
                 Files.copy(file, to.resolve(from.relativize(file).toString()));
@@ -21,7 +21,7 @@ final class ZooKeeperImport {
         }
     }
 
-    static String run(ServerProcess server, int expectedStatus) throws IOException, InterruptedException {
+    public static String run(ServerProcess server, int expectedStatus) throws IOException, InterruptedException {
         Path output = server.config().resolveSibling("import.log");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.acl.DigestIds;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.past.PastRecord;
 import io.paddock.past.PastStatus;
 import io.paddock.shell.EmbeddedShell;
 import java.io.RandomAccessFile;
@@ -110,6 +112,7 @@ final class RestoreTest {
     private static String masked(String output) {
         return HEX.matcher(output)
                 .replaceAll("HEX")
+                .replaceAll(", \\w+day \\d{4}-.* ago", ", MOMENT")
                 .replaceAll("\\d{4}-\\d\\d-\\S+", "TIME")
                 .replaceAll(" +", " ");
     }
@@ -161,13 +164,82 @@ final class RestoreTest {
     }
 
     @Test
-    void aPlanWarnsIfWritersCouldGetAnOldNumberBetweenItsTransactions() throws Exception {
+    void theFirstTransactionOfARestoreAlreadyRaisesTheNumber() throws Exception {
         run("create /parts" + "; create -s /parts/n".repeat(10));
-        String restore = "restore /parts --dry-run --at " + now();
-        run("rm -r /parts");
+        String zxid = now();
+        run("rm -r /parts; restore /parts --yes --no-backup --batch-bytes 500 --at " + zxid);
+        String first = "0x"
+                + Long.toHexString(client.zookeeper().exists("/parts", false).getCzxid());
 
-        assertThat(fail(restore)).contains("11 to create").doesNotContain("Warning");
-        assertThat(fail(restore + " --batch-bytes 500")).contains("Stop the writers of /parts");
+        PastRecord.Found parent = (PastRecord.Found) new PastClient(client.zookeeper())
+                .records("znode," + first + "/parts")
+                .get(0);
+
+        assertThat(parent.children()).isLessThan(10);
+        assertThat(parent.znode().stat().childCreates()).isEqualTo(10);
+    }
+
+    @Test
+    void theNumberOfABusyLockReturnsWithOneWriteAlsoBelowAChroot() throws Exception {
+        run("create -p /busy/lock; set /zookeeper/paddock/sequence/busy/lock 100000000");
+        String zxid = now();
+
+        new EmbeddedShell(ensemble.connectString() + "/busy", "")
+                .run(
+                        "-c",
+                        "delete /lock; restore /lock --yes --no-backup --at " + zxid
+                                + "; cp -r /lock /copy; mv /copy /moved");
+
+        assertThat(run("log /busy/lock --since " + zxid).lines()).hasSize(3);
+        assertThat(run("create -s /busy/lock/n; create -s /busy/moved/n"))
+                .contains("lock/n0100000000", "moved/n0100000000");
+    }
+
+    @Test
+    void theNewJobOfARecreatedQueueIsOverwrittenOnlyOnRequest() throws Exception {
+        run("create /again; create -s /again/job- old");
+        String restore = "restore /again --yes --no-backup --at " + now();
+        run("rm -r /again; create /again; create -s /again/job- new");
+
+        assertThat(fail(restore)).contains("/again/job-0000000000; nothing was changed");
+        assertThat(run(restore + " --into /both; get /both/job-0000000000; get /again/job-0000000000"))
+                .endsWith("old\nnew\n");
+        assertThat(run(restore + " --recreated overwrite"))
+                .contains("job-0000000000 was created again: its present data is lost");
+    }
+
+    @Test
+    void aReplacedPasswordStaysInvalidOnChangedAndOnReturningZnodes() throws Exception {
+        String fresh = DigestIds.idOf("deploy:fresh", DigestIds.DEFAULT_ALGORITHM);
+        deploy.run("-c", "create /leak good auth::cdrwa; create /leak/gone good auth::cdrwa");
+        try {
+            String restore = "restore /leak --yes --no-backup --at " + now();
+            deploy.run("-c", "set /leak bad; delete /leak/gone; setAcl /leak digest:" + fresh + ":cdrwa");
+
+            assertThat(operator.run(status -> status == 1, "--operator", "-c", restore))
+                    .contains("would return with a password of digest:deploy");
+            assertThat(operator.run("--operator", "-c", restore + " --new-passwords; get /leak"))
+                    .contains("ACLs of /leak stay")
+                    .endsWith("good\n");
+            deploy.run(status -> status == 4, "get", "/leak");
+            deploy.run(status -> status == 4, "get", "/leak/gone");
+            assertThat(operator.run("--operator", "-c", restore + " --acls"))
+                    .contains("digest:deploy:x:cdrwa -> digest:deploy:x(other password):cdrwa");
+            assertThat(operator.run(
+                            status -> status == 1,
+                            "--operator",
+                            "-c",
+                            "set /leak bad; setAcl /leak world:anyone:cdrwa; " + restore))
+                    .contains("Everybody could read");
+        } finally {
+            operator.run("--operator", "rm", "-r", "/leak");
+        }
+    }
+
+    @Test
+    void aMomentBeforeTheFirstTransactionIsNamedAndRejected() {
+        assertThat(operator.run(status -> status == 1, "--operator", "-c", "restore / --prune --dry-run --at 23h"))
+                .containsPattern("no transaction yet at zxid 0x0, \\w+day .*, 23h.* ago");
     }
 
     @Test

@@ -1,0 +1,194 @@
+package io.paddock.cluster.access;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.acl.DigestIds;
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.FreePorts;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ReleasedBuild;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.migration.ZooKeeperImport;
+import io.paddock.cluster.past.DiskSearch;
+import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.Handshake;
+import io.paddock.cluster.wire.RawClient;
+import io.paddock.cluster.wire.Requests;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.shell.EmbeddedShell;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tries every combination of an ensemble's origin, its setting, its tree and a client's place against the documented rule. */
+final class OperatorRuleTest {
+
+    private static final String HERE = "127.0.0.1";
+
+    /** No interface has this address, so the server takes it for another machine's. */
+    private static final String ELSEWHERE = "127.0.0.6";
+
+    private static final String ANN = "ann:password";
+    private static final String LISTED = "digest:" + DigestIds.idOf(ANN, DigestIds.DEFAULT_ALGORITHM);
+    private static final String ROOT = "/zookeeper/paddock/";
+
+    enum Origin {
+        NEW,
+        MIGRATED,
+        THIRD_RELEASE,
+        FOURTH_RELEASE
+    }
+
+    private final int httpPort = FreePorts.next();
+    private ServerProcess server;
+
+    @ParameterizedTest
+    @EnumSource
+    void eachClientGetsThePrivilegesOfTheRule(Origin origin) throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
+                .withConfig("maxClientCnxns", "0")
+                .withConfig("audit.enable", "true")
+                .withConfig("paddock.finalizeUpgrades", "true")
+                .withConfig("paddock.httpApi", "true")
+                .withConfig("admin.serverAddress", HERE)
+                .withConfig("admin.serverPort", String.valueOf(httpPort)))) {
+            server = ensemble.server(1);
+            prepare(origin);
+            String earlierSecret = "operator-secret:guess";
+            for (String setting : List.of("", LISTED, "acls", "")) {
+                server.startWith(setting.isEmpty() ? List.of() : List.of("-Dpaddock.operators=" + setting));
+                server.awaitServing(soon());
+                boolean isInherited = origin == Origin.FOURTH_RELEASE && setting.isEmpty();
+                Path file = server.dataFolder().resolve("operator-secret");
+                String secret =
+                        Files.readString(file).replaceFirst("(?s).*digest:", "").strip();
+
+                tryAll(setting, isInherited, secret, earlierSecret);
+
+                String health = EmbeddedShell.outputOf(server.connectString(), "health", "-p");
+                assertThat(health).contains("Operators are the super user");
+                assertThat(health.contains("As in release 0.4.0")).isEqualTo(isInherited);
+                if (isInherited) {
+                    awaitRecordAndLoseNote();
+                }
+                server.stop();
+                String password = secret.substring(secret.indexOf(':') + 1);
+                assertThat(DiskSearch.find(server.dataFolder(), password)).containsExactly(file);
+                assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                        .isEqualTo("rw-------");
+                assertThat(Files.readString(server.log())).doesNotContain(password);
+                earlierSecret = secret;
+            }
+            soon().await(
+                            "the line of the start",
+                            () -> WaysInTest.read(server.log()).contains("Operators are the super user"));
+        }
+    }
+
+    private void prepare(Origin origin) throws Exception {
+        if (origin == Origin.MIGRATED) {
+            try (LocalEnsemble old = LocalEnsemble.start(EnsembleSettings.of(ServerKind.ZOOKEEPER, 1))) {
+                new EmbeddedShell(old.connectString(), "").run("create", "/old");
+                old.server(1).stop();
+                ZooKeeperImport.copy(
+                        old.server(1).dataFolder().resolve("version-2"),
+                        server.dataFolder().resolve("version-2"));
+            }
+            ZooKeeperImport.run(server, 0);
+        } else if (origin != Origin.NEW) {
+            server.install(Optional.of(
+                    ReleasedBuild.of(origin == Origin.THIRD_RELEASE ? ReleasedBuild.THIRD : ReleasedBuild.FOURTH)));
+            server.start();
+            server.awaitServing(soon());
+            server.stop();
+            server.install(Optional.empty());
+        }
+    }
+
+    /** Afterwards the server knows as much as one that joins. */
+    private void awaitRecordAndLoseNote() throws Exception {
+        String record = new String(ControlCodec.encode(new ControlRecord.KeepOpenOperators()), ISO_8859_1);
+        soon().await(
+                        "the record in the log",
+                        () -> !DiskSearch.find(server.dataFolder().resolve("raft"), record.repeat(2))
+                                .isEmpty());
+        Files.deleteIfExists(server.dataFolder().resolve("open-operators"));
+    }
+
+    private void tryAll(String setting, boolean isInherited, String secret, String earlierSecret) throws Exception {
+        EmbeddedShell shell = new EmbeddedShell(server.connectString(), "");
+        for (boolean isOpen : List.of(false, true)) {
+            shell.run("--operator", "-c", (isOpen ? "delete /closed" : "create /closed x ip:10.0.0.1:r") + "; limit");
+            for (String login : List.of(ANN, secret, earlierSecret)) {
+                boolean isNamed = login.equals(secret) || (login.equals(ANN) && setting.equals(LISTED));
+                boolean isOperator = isNamed || (isOpen && !setting.equals(LISTED));
+                boolean isTrustedElsewhere = isNamed || (isOperator && (isInherited || setting.equals("acls")));
+                String place = "setting '" + setting + "', open " + isOpen + ", " + login;
+
+                assertThat(admitted(HERE, login)).as(place).isEqualTo(expected(isOperator, isOperator, isNamed));
+                assertThat(admitted(ELSEWHERE, login))
+                        .as(place)
+                        .isEqualTo(expected(isOperator, isTrustedElsewhere, isNamed));
+                assertThat(isAdmitted(login, "HTTP/1.1")).as(place).isEqualTo(isOperator);
+                for (String proxy : List.of("HTTP/1.0", "HTTP/1.1\r\nX-Forwarded-For: 127.0.0.1")) {
+                    assertThat(isAdmitted(login, proxy)).as(place).isEqualTo(isTrustedElsewhere);
+                }
+            }
+        }
+    }
+
+    private static List<Boolean> expected(boolean isOperator, boolean isTrusted, boolean isNamed) {
+        return List.of(isOperator, isTrusted, isTrusted, isTrusted, isTrusted, isTrusted, isNamed);
+    }
+
+    private List<Boolean> admitted(String source, String login) throws Exception {
+        try (RawClient client = RawClient.connectFrom(source, server.address())) {
+            assertThat(client.handshake(Handshake.forNewSession(40_000), soon()))
+                    .isPresent();
+            client.call(Requests.authenticate(login), soon());
+            return client
+                    .callAll(List.of(
+                            Requests.getData(1, ROOT + "restore"),
+                            Requests.getData(2, ROOT + "past/invalid"),
+                            Requests.getData(3, ROOT + "sessions"),
+                            Requests.getData(4, ROOT + "limits"),
+                            Requests.setData(5, ROOT + "limit", "invalid"),
+                            Requests.setData(6, ROOT + "removed-limit", "invalid"),
+                            Requests.setData(7, ROOT + "purge", "invalid")))
+                    .stream()
+                    .map(reply -> reply.error() != ErrorCode.NO_AUTH.code())
+                    .toList();
+        }
+    }
+
+    private boolean isAdmitted(String login, String versionAndHeaders) throws IOException {
+        try (Socket socket = new Socket(HERE, httpPort)) {
+            socket.getOutputStream()
+                    .write(("DELETE /v1/limits?client=sasl:absent " + versionAndHeaders
+                                    + "\r\nHost: localhost\r\nAuthorization: Basic "
+                                    + Base64.getEncoder().encodeToString(login.getBytes(UTF_8)) + "\r\n\r\n")
+                            .getBytes(UTF_8));
+            String status = new String(socket.getInputStream().readNBytes("HTTP/1.1 403".length()), UTF_8);
+            assertThat(status).matches("HTTP/1.. 40[34]");
+            return status.endsWith("404");
+        }
+    }
+
+    private static Deadline soon() {
+        return Deadline.in(Duration.ofMinutes(2));
+    }
+}
