@@ -161,6 +161,19 @@ final class AdmissionFormatsTest {
         }
     }
 
+    @Test
+    void theRecordOfTheFourthReleaseIsReadAndRecognized() throws IOException {
+        recordFile().write(RECORD);
+        assertThat(RecordFile.isOfFourthRelease(directory)).isFalse();
+
+        Files.write(
+                directory.resolve("identity"),
+                Files.readAllBytes(Path.of("src/test/resources/golden/admission/identity-0.4.0.txt")));
+
+        assertThat(recordFile().read()).isEqualTo(RECORD);
+        assertThat(RecordFile.isOfFourthRelease(directory)).isTrue();
+    }
+
     private RecordFile recordFile() {
         return new RecordFile(directory, directory.resolve("raft"), "main", 1);
     }
