@@ -79,7 +79,7 @@ class CopyTest {
                 "create /p x world:anyone:rw | /p | $data: y | No permission to create /p/.provisioned",
                 "create /p x world:anyone:r,ip:192.0.2.1:w | / | p: y | No permission to set /p",
                 "create /p x world:anyone:r | / | p: {$acl: 'world:anyone:rw'} | No permission to set acl /p",
-                "create /p x world:anyone:rc | / | p: {$sequence: 3} | No permission to set sequence /p",
+                "create /p x world:anyone:rd | / | p: {$sequence: 3} | No permission to set sequence /p",
                 "create -e /p | /p/app | a: 1 | Ephemerals cannot have children",
                 "create /p | /p | a: {$acl: 'nonsense:x:r'} | Acl is not valid",
                 "create /p | /p | $acl: 'ip:nonsense:r' | Acl is not valid"
@@ -285,8 +285,13 @@ class CopyTest {
             servers = chrooted;
             assertThat(stranger(0, "apply " + source(fitting) + YES)).doesNotContain("quota");
 
-            assertThat(stranger(isPaddock(server) ? 1 : 2, "plan " + source(exceeding)))
-                    .contains("the hard quota of " + path);
+            if (isPaddock(server) && exceeding.contains("$sequence")) {
+                // Only ZooKeeper needs room for a child that uses up the numbers.
+                assertThat(stranger(0, "apply " + source(exceeding) + YES)).doesNotContain("quota");
+            } else {
+                assertThat(stranger(isPaddock(server) ? 1 : 2, "plan " + source(exceeding)))
+                        .contains("the hard quota of " + path);
+            }
         } finally {
             servers = server.address();
             stranger(0, "delquota " + path);

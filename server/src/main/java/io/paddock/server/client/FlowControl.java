@@ -80,7 +80,7 @@ final class FlowControl {
         return !isPaused;
     }
 
-    /** Sets whether a limit slows the session. Its socket is then read all the time, so that old bytes do not count as signs of life. */
+    /** Sets whether a limit slows the session. Its socket is then read during pauses, so that old bytes do not count as signs of life. */
     void setLimited(boolean limited) {
         isLimited = limited;
     }
@@ -91,15 +91,16 @@ final class FlowControl {
 
     /** Returns whether a limited client has sent more than this server keeps for it. */
     boolean isOverrun(RequestFrames frames) {
-        return frames.bytes() - gate.limits().frameBytesMax()
-                > (gate.budget().isCrowded() ? UNREAD_BYTES_MAX : BACKLOG_BYTES_MAX);
+        return frames.bytes() - gate.limits().frameBytesMax() > BACKLOG_BYTES_MAX;
     }
 
     /** Starts or stops reading. */
     void adjustReading(RequestFrames frames, RequestMemory memory) {
-        boolean isHeldBack =
-                memory.isAwaited() || (!isLimited && (isPaused || (gate.budget().isCrowded() && frames.hasFrame())));
-        boolean mayRead = !isHeldBack && (isLimited || memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
+        boolean readsAhead = isLimited && isPaused && !gate.budget().isCrowded();
+        boolean isHeldBack = (isPaused && !readsAhead)
+                || memory.isAwaited()
+                || (gate.budget().isCrowded() && frames.hasFrame());
+        boolean mayRead = !isHeldBack && (readsAhead || memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
         pipeline.setReadingPaused(isHeldBack);
         if (mayRead != isReading) {
             isReading = mayRead;

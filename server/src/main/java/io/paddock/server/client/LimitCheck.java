@@ -64,13 +64,14 @@ final class LimitCheck {
         if (isFree || (code == OpCode.PING && !limit.isBlock())) {
             return true;
         }
-        // The C client sends no ping while it gets replies. It must reconnect before its session expires.
-        if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - pipeline.lastHeardNanos()) > pipeline.timeoutMs() / 2) {
-            refusals.refuse(Refusal.BACKLOG);
-            return false;
-        }
+
         // A blocked client waits too, because it may reconnect without a pause.
         if (!awaitTurn(bytes, pipeline.timeoutMs() / WAITS_IN_A_TIMEOUT)) {
+            // The C client sends no ping while it gets replies. It must reconnect before its session expires.
+            if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - pipeline.lastHeardNanos())
+                    > pipeline.timeoutMs() / 2) {
+                refusals.refuse(Refusal.BACKLOG);
+            }
             return false;
         }
         if (limit.isBlock()) {

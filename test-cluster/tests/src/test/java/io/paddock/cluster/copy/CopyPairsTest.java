@@ -23,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -173,7 +174,13 @@ final class CopyPairsTest {
 
     private static void assertCopies(Route route, Map<String, Kept> expected, String from, String to) throws Exception {
         route.transfer().run(from, to);
-        assertThat(AwkwardTrees.differences(expected, AwkwardTrees.read(client.zookeeper(), to)))
+        Map<String, Kept> found = new TreeMap<>(AwkwardTrees.read(client.zookeeper(), to));
+        if (route.writer().startsWith("restore")) {
+            // It raises a number before it creates the children of later transactions, each of which skips one.
+            expected.forEach((path, wanted) -> found.computeIfPresent(
+                    path, (same, kept) -> kept.withSequence(Math.min(kept.sequence(), wanted.sequence()))));
+        }
+        assertThat(AwkwardTrees.differences(expected, found))
                 .as("%s, %s, %s, from %s", route.reader(), route.format(), route.writer(), from)
                 .isEmpty();
     }

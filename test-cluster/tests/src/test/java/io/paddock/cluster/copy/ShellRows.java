@@ -15,7 +15,7 @@ final class ShellRows {
     static final List<String> OTHER_COMMANDS =
             List.of(("4lw addauth addWatch cd close completion config connect create delete deleteall delquota diff du"
                             + " edit elect exit expire-session find get getAcl getAllChildrenNumber getEphemerals grep health"
-                            + " help history listquota lock log ls ls2 move-leader plan printwatches put pwd quit reconfig redo"
+                            + " help history listquota lock log ls ls2 move-leader plan printwatches purge put pwd quit reconfig redo"
                             + " removewatches rm rmr set setAcl setquota snapshot stat status sync top tree txn upgrade version"
                             + " wait-for watch whoami acl limit locks sessions")
                     .split(" ", -1));
