@@ -129,5 +129,6 @@ function row(found) {
 
 /** Returns the usual spelling of an IPv6 address, such as ::1. */
 function shortened(address) {
-  return address.includes(':') ? new URL(`//[${address.split('%')[0]}]`, document.baseURI).hostname.slice(1, -1) : address;
+  const [full] = /(?:[\da-f]{1,4}:){7}[\da-f]{1,4}/.exec(address) ?? [];
+  return full ? new URL(`//[${full}]`, document.baseURI).hostname.slice(1, -1) : address;
 }
