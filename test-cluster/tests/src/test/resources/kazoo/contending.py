@@ -1,4 +1,4 @@
-"""Queues three sessions at each lock recipe, prints them in order, and waits."""
+"""Queues three sessions at each lock recipe, and prints them in order."""
 
 import importlib
 import sys
@@ -8,7 +8,8 @@ from typing import Any
 
 def await_children(client: Any, path: str, count: int) -> None:
     reached = threading.Event()
-    client.ChildrenWatch(path, lambda names: reached.set() if len(names) == count else None)
+    client.ChildrenWatch(
+        path, lambda names: reached.set() if len(names) == count else None)
     reached.wait()
 
 
@@ -20,11 +21,13 @@ def main() -> None:
     clients[0].Lock("/kazoo/lock").acquire()
     clients[0].Semaphore("/kazoo/pool").acquire()
     for place, client in enumerate(clients[1:], 1):
-        for recipe in (client.Lock("/kazoo/lock"), client.Semaphore("/kazoo/pool")):
+        lock = client.Lock("/kazoo/lock")
+        for recipe in (lock, client.Semaphore("/kazoo/pool")):
             threading.Thread(target=recipe.acquire, daemon=True).start()
         await_children(client, "/kazoo/lock", place + 1)
         await_children(client, "/kazoo/pool-__lock__", place)
-    print("sessions", *(hex(client.client_id[0] % 2**64) for client in clients), "queued", flush=True)
+    sessions = [hex(client.client_id[0] % 2**64) for client in clients]
+    print("sessions", *sessions, "queued", flush=True)
     sys.stdin.read()
 
 
