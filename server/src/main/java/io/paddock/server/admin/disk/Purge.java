@@ -2,6 +2,7 @@ package io.paddock.server.admin.disk;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.paddock.command.ControlRecord;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.SnapshotFiles;
