@@ -151,7 +151,12 @@ public final class OperatorServices implements AutoCloseable {
         this.disks = new DiskGuard(config.storage(), membership, replication, published, changes, fatal);
         disks.prepare();
         this.past = new PastReadings(
-                config, replication.past(), () -> inLogFiles(positionOf(published), replication), disks.limit(), disks.purge()::isDue, fatal);
+                config,
+                replication.past(),
+                () -> inLogFiles(positionOf(published), replication),
+                disks.limit(),
+                disks.purge()::isDue,
+                fatal);
         // Discards the requests that arrive while this server stops.
         this.restores = new ThreadPoolExecutor(
                 0,
