@@ -2,7 +2,9 @@ package io.paddock.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -48,14 +50,15 @@ class ClientsTest {
     }
 
     @Test
-    void aSecretIsOnlyForTheAddressOfItsServer() {
-        InetSocketAddress own = new InetSocketAddress("127.0.0.1", 2181);
+    void aSecretIsOnlyForTheAddressOfItsServer() throws UnknownHostException {
+        InetSocketAddress own = new InetSocketAddress(InetAddress.getLoopbackAddress(), 2181);
         String text = OperatorSecret.text("operator-secret:abc", List.of(own));
 
         assertThat(OperatorSecret.credentialFor(own, text)).contains("digest:operator-secret:abc");
-        assertThat(OperatorSecret.credentialFor(new InetSocketAddress("127.0.0.1", 2182), text))
+        assertThat(OperatorSecret.credentialFor(new InetSocketAddress(InetAddress.getLoopbackAddress(), 2182), text))
                 .isEmpty();
-        assertThat(OperatorSecret.credentialFor(new InetSocketAddress("127.0.0.2", 2181), text))
+        assertThat(OperatorSecret.credentialFor(
+                        new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 2}), 2181), text))
                 .isEmpty();
     }
 }

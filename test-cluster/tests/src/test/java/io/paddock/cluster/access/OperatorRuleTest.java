@@ -22,6 +22,7 @@ import io.paddock.command.ControlRecord;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,7 +177,7 @@ final class OperatorRuleTest {
     }
 
     private boolean isAdmitted(String login, String versionAndHeaders) throws IOException {
-        try (Socket socket = new Socket(HERE, httpPort)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), httpPort)) {
             socket.getOutputStream()
                     .write(("DELETE /v1/limits?client=sasl:absent " + versionAndHeaders
                                     + "\r\nHost: localhost\r\nAuthorization: Basic "
