@@ -1,6 +1,7 @@
 package io.paddock.raft;
 
 import io.paddock.raft.append.FollowerReports;
+import io.paddock.raft.append.WaitingReads;
 import io.paddock.raft.election.AdapterEvents;
 import io.paddock.raft.election.CatchUp;
 import io.paddock.raft.election.LeaderChanges;

@@ -3,6 +3,7 @@ package io.paddock.raft;
 import io.paddock.raft.append.FollowerReports;
 import io.paddock.raft.append.SocketRpcFactory;
 import io.paddock.raft.append.SocketRpcType;
+import io.paddock.raft.append.WaitingReads;
 import io.paddock.raft.election.AdapterEvents;
 import io.paddock.raft.election.LeaderFailureDetector;
 import io.paddock.raft.election.ProgressWatch;

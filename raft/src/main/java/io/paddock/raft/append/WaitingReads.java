@@ -1,6 +1,7 @@
-package io.paddock.raft;
+package io.paddock.raft.append;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.raft.FatalHandler;
 import io.paddock.raft.transport.ReadIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  * <p>Its own thread asks, so that no caller waits for a socket. It asks again as long as a read waits: the question may be
  * lost, and the next leader's log may never reach the index.
  */
-final class WaitingReads {
+public final class WaitingReads {
     private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** The least time between two questions while the first has no answer. */
@@ -51,7 +52,7 @@ final class WaitingReads {
     private volatile boolean isClosed;
 
     /** The running Raft. */
-    interface Leader {
+    public interface Leader {
         /** Sends the question with this number, if there is a leader. */
         void ask(long number);
 
@@ -70,14 +71,14 @@ final class WaitingReads {
         }
     }
 
-    WaitingReads(Leader leader, FatalHandler fatal) {
+    public WaitingReads(Leader leader, FatalHandler fatal) {
         this.leader = leader;
         thread.setDaemon(true);
         thread.setUncaughtExceptionHandler((ended, fault) -> fatal.halt("could not ask for a read index", fault));
     }
 
-    /** See {@link RaftNode#readBarrier}. */
-    synchronized CompletableFuture<Void> join() {
+    /** See {@link io.paddock.raft.RaftNode#readBarrier}. */
+    public synchronized CompletableFuture<Void> join() {
         if (!hasUnasked()) {
             barriers.add(new Barrier(asked + 1));
             if (!isStarted) {
@@ -124,7 +125,7 @@ final class WaitingReads {
     }
 
     /** Takes an answer. It holds for all reads that arrived before its question. */
-    void answered(ReadIndex answer) {
+    public void answered(ReadIndex answer) {
         synchronized (this) {
             if (answer.number() > asked) {
                 return;
@@ -146,7 +147,7 @@ final class WaitingReads {
     }
 
     /** Called when this server has applied an entry. */
-    void applied(long index) {
+    public void applied(long index) {
         if (index >= lowestIndex) {
             takeUpTo(index).forEach(barrier -> barrier.passed.complete(null));
         }
@@ -167,7 +168,7 @@ final class WaitingReads {
     }
 
     /** Lets the thread end. The waiting reads are never answered. */
-    void close() {
+    public void close() {
         isClosed = true;
         LockSupport.unpark(thread);
     }
