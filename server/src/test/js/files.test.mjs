@@ -113,14 +113,27 @@ test('a time in a name is not taken for a sequence number', async () => {
 });
 
 test('a restore keeps later znodes and passwords', () => {
-  const state = (czxid, id) => ({stat: {czxid}, acl: [{scheme: 'digest', id, permissions: 'r'}]});
+  const state = (czxid, id) => ({path: '/a', stat: {czxid}, acl: [{scheme: 'digest', id, permissions: 'r'}]});
   const before = state('0x1', 'shop:new');
   const guard = (action, after, restoresAcls = false) =>
-    guardedRestore({changes: [{action, path: '/a', before, after}], warnings: []}, before.acl, restoresAcls).changes.length;
+    guardedRestore({changes: [{action, path: '/a', before, after}], warnings: []}, [after], [before], restoresAcls).changes.length;
 
   assert.throws(() => guard('set', state('0x2', 'shop:new')), failureWith('has taken the name of /a'));
   assert.throws(() => guard('create', state('0x1', 'shop:old')), failureWith('a password of shop'));
   assert.equal(guard('set', state('0x1', 'shop:old')), 1);
   assert.equal(guard('setAcl', state('0x1', 'shop:old')), 0);
   assert.equal(guard('setAcl', state('0x1', 'shop:old'), true), 1);
+});
+
+test('a restore keeps a later job whole, and names leftover passwords and new readers', () => {
+  const znode = (path, id, czxid = '0x1') => ({path, stat: {czxid}, acl: [{scheme: 'digest', id, permissions: 'r'}]});
+  const warningsOf = (changes, earlier, present) => guardedRestore({changes, warnings: []}, earlier, present, false).warnings.join();
+  const job = '/job-0000000000';
+  const child = {action: 'create', path: `${job}/a`, after: znode(`${job}/a`, 'shop:old')};
+  const mixed = [znode(job, 'shop:new'), znode('/planted', 'shop:old')];
+
+  assert.throws(() => warningsOf([child], [znode(job, 'shop:old', '0x2')], mixed), failureWith(`has taken the name of ${job}`));
+  assert.match(warningsOf([child], [], mixed), /earlier password of shop/);
+  assert.throws(() => warningsOf([child, {action: 'delete', path: '/planted'}], [], mixed), failureWith('a password of shop'));
+  assert.match(warningsOf([{action: 'set', path: job, before: znode(job, 'other:1'), after: mixed[0]}], [], []), /digest:other can read/);
 });

@@ -3,13 +3,17 @@ package io.paddock.shell.provision;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
+import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.ZooDefs;
@@ -20,6 +24,7 @@ import org.apache.zookeeper.data.Id;
 public final class Restoration {
 
     private static final int EXAMPLES_MAX = 3;
+    private static final Pattern SEQUENTIAL = Pattern.compile("\\d{10}$");
 
     /** The decisions that only the user can make. */
     public enum Option {
@@ -37,6 +42,7 @@ public final class Restoration {
     private final Set<Option> options;
     private final Map<String, Set<Id>> presentHashes = new HashMap<>();
     private final List<String> recreated = new ArrayList<>();
+    private final Set<String> recreatedItems = new TreeSet<>();
     private final List<String> keptAcls = new ArrayList<>();
     private final Set<String> doubtfulUsers = new TreeSet<>();
 
@@ -52,13 +58,21 @@ public final class Restoration {
      * @param above the present ACL of the subtree's parent
      */
     public Plan guard(Plan plan, List<ACL> above) {
-        Stream.concat(above.stream(), plan.actual().values().stream().flatMap(znode -> znode.acl().stream()))
+        Set<String> deleted = paths(plan.changes(), PlanStep.Kind.DELETE);
+        Stream.concat(
+                        above.stream(),
+                        plan.actual().values().stream()
+                                .filter(znode -> !deleted.contains(znode.path()))
+                                .flatMap(znode -> znode.acl().stream()))
                 .filter(entry -> isDigest(entry) && !HiddenAcl.isHidden(List.of(entry)))
                 .forEach(entry -> presentHashes
                         .computeIfAbsent(userOf(entry), user -> new HashSet<>())
                         .add(entry.getId()));
         List<PlanStep> changes = new ArrayList<>();
         for (PlanStep step : plan.changes()) {
+            if (changesRecreatedItem(step, plan) && !options.contains(Option.OVERWRITE_RECREATED)) {
+                continue;
+            }
             if (step.kind() == PlanStep.Kind.CREATE && !options.contains(Option.OLD_ACLS)) {
                 List<ACL> acl = step.after().acl().stream()
                         .map(entry -> returning(step.path(), entry))
@@ -69,15 +83,88 @@ public final class Restoration {
                 changes.add(step);
             }
         }
-        if (!recreated.isEmpty()
+        if (!conflicts().isEmpty()
                 && !options.contains(Option.KEEP_RECREATED)
                 && !options.contains(Option.OVERWRITE_RECREATED)) {
             throw ShellFailure.refused(
-                    "Other znodes with other data have taken the names of " + some(recreated)
+                    "Other znodes with other data have taken the names of " + some(conflicts())
                             + "; nothing was changed. --into PATH keeps both; --recreated keep or --recreated overwrite chooses one");
         }
         refuseDisclosure(plan, changes);
-        return new Plan(plan.root(), changes, plan.extra(), plan.actual(), plan.secrets(), false, warnings(plan));
+        List<String> warnings = warnings(plan);
+        if (!options.contains(Option.OLD_ACLS)) {
+            warnings.addAll(newReaders(plan, changes));
+        }
+        return new Plan(plan.root(), changes, plan.extra(), plan.actual(), plan.secrets(), false, warnings);
+    }
+
+    private List<String> conflicts() {
+        return Stream.concat(recreated.stream(), recreatedItems.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** The children of a sequential znode, such as a job, are a part of it. Other parents only collect theirs. */
+    private boolean changesRecreatedItem(PlanStep step, Plan plan) {
+        if (step.kind() != PlanStep.Kind.CREATE && step.kind() != PlanStep.Kind.DELETE) {
+            return false;
+        }
+        Optional<String> item = ancestors(step.path())
+                .filter(path -> plan.actual().containsKey(path)
+                        && isRecreated(plan.actual().get(path)))
+                .filter(SEQUENTIAL.asPredicate())
+                .findFirst();
+        item.ifPresent(recreatedItems::add);
+        return item.isPresent();
+    }
+
+    private static Stream<String> ancestors(String path) {
+        return Stream.iterate(path, below -> !below.equals("/"), ZnodePaths::parent)
+                .map(ZnodePaths::parent);
+    }
+
+    private static Set<String> paths(List<PlanStep> steps, PlanStep.Kind kind) {
+        return steps.stream()
+                .filter(step -> step.kind() == kind)
+                .map(PlanStep::path)
+                .collect(Collectors.toSet());
+    }
+
+    /** Describes who can read restored data because some ACLs are the present ones and others the earlier ones. */
+    private static List<String> newReaders(Plan plan, List<PlanStep> admitted) {
+        Set<String> written = paths(admitted, PlanStep.Kind.SET);
+        Set<String> closed = new HashSet<>();
+        Map<String, List<String>> readable = new TreeMap<>();
+        for (PlanStep kept : plan.changes()) {
+            if (kept.kind() != PlanStep.Kind.SET_ACL || isPublic(kept.before())) {
+                continue;
+            }
+            if (isPublic(kept.after())) {
+                closed.add(kept.path());
+            } else if (written.contains(kept.path())) {
+                Set<String> added = readers(kept.before());
+                added.removeAll(readers(kept.after()));
+                added.forEach(reader -> readable.computeIfAbsent(reader, first -> new ArrayList<>())
+                        .add(kept.path()));
+            }
+        }
+        admitted.stream()
+                .filter(step -> !closed.isEmpty() && step.kind() == PlanStep.Kind.CREATE && isPublic(step.after()))
+                .filter(step -> ancestors(step.path()).anyMatch(closed::contains))
+                .forEach(step -> readable.computeIfAbsent("everybody", first -> new ArrayList<>())
+                        .add(step.path()));
+        return readable.entrySet().stream()
+                .map(reader -> reader.getKey() + " can read the restored data of " + some(reader.getValue()))
+                .toList();
+    }
+
+    private static Set<String> readers(State state) {
+        return state.acl().stream()
+                .filter(entry -> (entry.getPerms() & ZooDefs.Perms.READ) != 0)
+                .map(entry -> isDigest(entry)
+                        ? userOf(entry)
+                        : entry.getId().getScheme() + ":" + entry.getId().getId())
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private boolean admits(PlanStep step, Plan plan) {
@@ -99,14 +186,18 @@ public final class Restoration {
 
     private ACL returning(String path, ACL entry) {
         Set<Id> present = presentHashes.getOrDefault(userOf(entry), Set.of());
-        if (!isDigest(entry) || present.contains(entry.getId())) {
+        if (!isDigest(entry) || present.equals(Set.of(entry.getId()))) {
             return entry;
         }
-        if (present.isEmpty()) {
+        if (present.size() > 1 && options.contains(Option.NEW_PASSWORDS)) {
+            throw ShellFailure.refused("The present znodes have several passwords of " + userOf(entry)
+                    + "; nothing was changed. Run 'acl replace' first");
+        }
+        if (present.isEmpty() || present.contains(entry.getId())) {
             doubtfulUsers.add(userOf(entry));
             return entry;
         }
-        if (present.size() == 1 && options.contains(Option.NEW_PASSWORDS)) {
+        if (options.contains(Option.NEW_PASSWORDS)) {
             return new ACL(entry.getPerms(), present.iterator().next());
         }
         throw ShellFailure.refused(path + " would return with a password of " + userOf(entry)
@@ -116,10 +207,7 @@ public final class Restoration {
     }
 
     private void refuseDisclosure(Plan plan, List<PlanStep> admitted) {
-        Set<String> written = admitted.stream()
-                .filter(step -> step.kind() == PlanStep.Kind.SET)
-                .map(PlanStep::path)
-                .collect(Collectors.toSet());
+        Set<String> written = paths(admitted, PlanStep.Kind.SET);
         List<String> opened = plan.changes().stream()
                 .filter(step -> step.kind() == PlanStep.Kind.SET_ACL && written.contains(step.path()))
                 .filter(step -> isPublic(step.before()) && !isPublic(step.after()))
@@ -137,7 +225,11 @@ public final class Restoration {
                 ? "its present data is lost"
                 : "its earlier data does not return";
         recreated.forEach(path -> warnings.add(path + " was created again: " + loss));
-        Set<String> different = Set.copyOf(recreated);
+        String children = options.contains(Option.OVERWRITE_RECREATED)
+                ? "it gets the earlier children"
+                : "its children stay as they are";
+        recreatedItems.forEach(path -> warnings.add(path + " was created again: " + children));
+        Set<String> different = Set.copyOf(conflicts());
         List<String> equal = plan.actual().values().stream()
                 .filter(znode -> isRecreated(znode) && !different.contains(znode.path()))
                 .map(FetchedZnode::path)

@@ -178,8 +178,8 @@ async function restoration({path, zxid, time, znodes}, prunes, restoresAcls) {
     throw new Failure(`${subtree.missingParents[0]} does not exist. Restore that instead, or create it first.`);
   }
   const above = path === '/' ? [] : await aclOf(parentOf(path));
-  const acls = [above, ...subtree.znodes.map(({acl = []}) => acl)].flat();
-  const plan = await tried(path, guardedRestore(planOf(wanted, subtree, prunes), acls, restoresAcls), subtree)
+  const present = [{acl: above}, ...subtree.znodes];
+  const plan = await tried(path, guardedRestore(planOf(wanted, subtree, prunes), wanted, present, restoresAcls), subtree)
     .catch(failure => Promise.reject(new Failure(`${messageOf(failure)} The shell handles more: restore ${path} --at ${zxid}`)));
   const warnings = [...plan.warnings];
   if (znodes.length > wanted.length) {

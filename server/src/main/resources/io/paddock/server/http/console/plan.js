@@ -65,32 +65,52 @@ export function planOf(wanted, subtree, prunes) {
 /**
  * Returns the part of a restore's plan that harms no later znode or ACL. Fails where the shell's `restore` needs an option.
  *
- * @param present the entries of all ACLs in the subtree and its parent
+ * @param earlier the znodes at the restored moment
+ * @param present those of now, and the parent with its ACL
  */
-export function guardedRestore({changes, warnings}, present, restoresAcls) {
-  const recreated = changes.find(({action, before, after}) => action === 'set' && before.stat.czxid !== after.stat.czxid);
-  if (recreated) {
-    throw new Failure(`Another znode with other data has taken the name of ${recreated.path}. The shell’s restore can keep both, or either.`);
+export function guardedRestore({changes, warnings}, earlier, present, restoresAcls) {
+  const czxids = new Map(earlier.map(({path, stat}) => [path, stat.czxid]));
+  const recreated = new Set(present.filter(({path, stat}) => czxids.has(path) && czxids.get(path) !== stat.czxid).map(({path}) => path));
+  // The children of a sequential znode, such as a job, are a part of it.
+  const itemsOf = ({action, path}) => ['create', 'delete'].includes(action) ? ancestry(path).filter(above => /\d{10}$/.test(above)) : [];
+  const taken = changes.flatMap(change => change.action === 'set' ? [change.path] : itemsOf(change)).find(path => recreated.has(path));
+  if (taken) {
+    throw new Failure(`Another znode with other data has taken the name of ${taken}. The shell’s restore can keep both, or either.`);
   }
   if (restoresAcls) {
     return {changes, warnings};
   }
   const isPublic = ({acl}) => acl.some(({scheme, permissions}) => scheme === 'world' && permissions.includes('r'));
   const hashesIn = acl => acl.filter(({scheme, id}) => scheme === 'digest' && !id.endsWith(':x')).map(({id}) => id);
-  const known = [...new Set(hashesIn(present))];
+  const readersOf = ({acl}) => acl.filter(({permissions}) => permissions.includes('r'))
+    .map(({scheme, id}) => `${scheme}:${scheme === 'digest' ? id.split(':')[0] : id}`);
+  const pathsOf = test => new Set(changes.filter(test).map(({path}) => path));
+  const deleted = pathsOf(({action}) => action === 'delete');
+  const closed = pathsOf(({action, before, after}) => action === 'setAcl' && !isPublic(before) && isPublic(after));
+  const known = [...new Set(present.filter(({path}) => !deleted.has(path)).flatMap(({acl = []}) => hashesIn(acl)))];
   const notes = new Set(warnings);
   for (const {action, path, before, after} of changes) {
     if (action === 'set' && isPublic(before) && !isPublic(after)) {
       throw new Failure(`Everybody could read the protected data of ${path}. Set an ACL first.`);
     }
+    if (action === 'set' && !isPublic(after)) {
+      readersOf(before).filter(reader => !readersOf(after).includes(reader)).forEach(reader => notes.add(`${reader} can read the restored data of ${path}.`));
+    }
+    if (action === 'create' && isPublic(after) && ancestry(path).some(above => closed.has(above))) {
+      notes.add(`Everybody can read the restored data of ${path}.`);
+    }
     if (action === 'setAcl') {
       notes.add(`The changed ACL of ${path} stays.`);
     }
-    for (const [name] of hashesIn(action === 'create' ? after.acl : []).filter(id => !known.includes(id)).map(id => id.split(':'))) {
-      if (known.some(id => id.startsWith(`${name}:`))) {
+    for (const hash of hashesIn(action === 'create' ? after.acl : [])) {
+      const [name] = hash.split(':');
+      const hasOthers = known.some(id => id !== hash && id.startsWith(`${name}:`));
+      if (hasOthers && !known.includes(hash)) {
         throw new Failure(`${path} would return with a password of ${name} that the present znodes do not accept. Use the shell’s restore --new-passwords.`);
       }
-      notes.add(`Znodes return with the earlier password of ${name}. Replace it if it has leaked.`);
+      if (hasOthers || !known.includes(hash)) {
+        notes.add(`Znodes return with the earlier password of ${name}. Replace it if it has leaked.`);
+      }
     }
   }
   return {changes: changes.filter(({action}) => action !== 'setAcl'), warnings: [...notes]};

@@ -209,6 +209,34 @@ final class RestoreTest {
     }
 
     @Test
+    void aNewJobDoesNotGetTheChildrenOfAnEarlierOne() throws Exception {
+        run("create -p /tasks/job-0000000000/done");
+        String restore = "restore /tasks --yes --no-backup --prune --at " + now();
+        run("rm -r /tasks; create -p /tasks/job-0000000000/new");
+
+        assertThat(fail(restore)).contains("/tasks/job-0000000000; nothing was changed");
+        assertThat(run(restore + " --recreated keep; ls /tasks/job-0000000000")).endsWith("[new]\n");
+        assertThat(run(restore + " --recreated overwrite; ls /tasks/job-0000000000"))
+                .endsWith("[done]\n");
+    }
+
+    @Test
+    void thePlanNamesTheNewReadersOfRestoredData() throws Exception {
+        operator.run("--operator", "-c", "create -p /read/gone x; create /read/taken x ip:10.0.0.1:r");
+        try {
+            String restore = "restore /read --dry-run --at " + now();
+            operator.run("--operator", "-c", "delete /read/gone; set /read/taken y; setAcl -R /read ip:10.0.0.2:r");
+
+            assertThat(operator.run(status -> status == 2, "--operator", "-c", restore))
+                    .contains(
+                            "everybody can read the restored data of /read/gone",
+                            "ip:10.0.0.2 can read the restored data of /read/taken");
+        } finally {
+            operator.run("--operator", "rm", "-r", "/read");
+        }
+    }
+
+    @Test
     void aReplacedPasswordStaysInvalidOnChangedAndOnReturningZnodes() throws Exception {
         String fresh = DigestIds.idOf("deploy:fresh", DigestIds.DEFAULT_ALGORITHM);
         deploy.run("-c", "create /leak good auth::cdrwa; create /leak/gone good auth::cdrwa");
@@ -218,7 +246,12 @@ final class RestoreTest {
 
             assertThat(operator.run(status -> status == 1, "--operator", "-c", restore))
                     .contains("would return with a password of digest:deploy");
-            assertThat(operator.run("--operator", "-c", restore + " --new-passwords; get /leak"))
+            deploy.run("--operator", "-c", "create /leak/planted bad auth::cdrwa");
+            assertThat(operator.run(status -> status == 2, "--operator", "-c", restore + " --dry-run"))
+                    .contains("the earlier password of digest:deploy");
+            assertThat(operator.run(status -> status == 1, "--operator", "-c", restore + " --new-passwords"))
+                    .contains("several passwords");
+            assertThat(operator.run("--operator", "-c", restore + " --prune --new-passwords; get /leak"))
                     .contains("ACLs of /leak stay")
                     .endsWith("good\n");
             deploy.run(status -> status == 4, "get", "/leak");
