@@ -14,6 +14,9 @@ final class LimitCheck {
     /** Clients ping after a third of their session timeout, and disconnect after two thirds without a reply. */
     private static final int WAITS_IN_A_TIMEOUT = 6;
 
+    /** This part of the session timeout leaves time for one wait and the next ping. */
+    private static final double SILENT_SHARE = 0.4;
+
     /** A client has only a part of its session timeout to connect to each server. */
     private static final int HANDSHAKE_WAIT_MS_MAX = 250;
 
@@ -65,19 +68,23 @@ final class LimitCheck {
             return true;
         }
 
+        if (!limit.isBlock() && isSilent()) {
+            return true;
+        }
         // A blocked client waits too, because it may reconnect without a pause.
         if (!awaitTurn(bytes, pipeline.timeoutMs() / WAITS_IN_A_TIMEOUT)) {
-            // The C client sends no ping while it gets replies. It must reconnect before its session expires.
-            if (TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - pipeline.lastHeardNanos())
-                    > pipeline.timeoutMs() / 2) {
-                refusals.refuse(Refusal.BACKLOG);
-            }
             return false;
         }
         if (limit.isBlock()) {
             refusals.refuse(Refusal.BLOCKED, limit.client().text());
         }
         return !limit.isBlock();
+    }
+
+    /** kazoo and the C client send no ping while they get replies, so they need the last one before their session expires. */
+    private boolean isSilent() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - pipeline.lastHeardNanos())
+                > pipeline.timeoutMs() * SILENT_SHARE;
     }
 
     private boolean awaitTurn(int bytes, int waitMsMax) {
@@ -100,11 +107,10 @@ final class LimitCheck {
 
     /** Called when the connection has ended. Each resumption would renew a session whose locks a blocked client cannot release. */
     void closed() {
-        if (pipeline.timeoutMs() > 0
-                && applies()
-                && pace.orElseThrow().limit().isBlock()
-                && pipeline.hasEphemerals(pipeline.sessionId())) {
-            known.block(pipeline.sessionId(), pace.orElseThrow().limit().client());
+        ActiveLimits active = gate.activeLimits();
+        if (pipeline.timeoutMs() > 0 && !active.isEmpty()) {
+            active.disconnected(
+                    pipeline.sessionId(), pipeline.identities(), () -> pipeline.hasEphemerals(pipeline.sessionId()));
         }
     }
 }

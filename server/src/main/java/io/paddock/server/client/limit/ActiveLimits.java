@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** The limits that this server enforces until they next change. Thread-safe; compared by identity. */
@@ -19,7 +20,7 @@ public final class ActiveLimits {
     private final Predicate<List<Identity>> isExempt;
 
     /** Has only sessions with ephemerals, of which blocked clients get no new ones. */
-    private final Map<Long, ClientName> blockedSessions = new ConcurrentHashMap<>();
+    private final Map<Long, Optional<ClientName>> blockedSessions = new ConcurrentHashMap<>();
 
     /** @param isExempt whether the configuration names a client as an operator */
     public ActiveLimits(List<ClientLimit> limits, Predicate<List<Identity>> isExempt, long nowNanos) {
@@ -53,12 +54,20 @@ public final class ActiveLimits {
     }
 
     /** Records the session of a blocked client, because a handshake shows no user. */
-    public void block(long session, ClientName client) {
-        blockedSessions.put(session, client);
+    public void disconnected(long session, List<Identity> identities, BooleanSupplier hasEphemerals) {
+        Optional<ClientName> block = paces.stream()
+                .map(Pace::limit)
+                .filter(limit -> limit.isBlock() && limit.client().matches(identities))
+                .map(ClientLimit::client)
+                .findFirst();
+        if (block.isPresent() && hasEphemerals.getAsBoolean()) {
+            // An operator stays exempt if its next connection ends before it has authenticated.
+            blockedSessions.putIfAbsent(session, block.filter(name -> !isExempt.test(identities)));
+        }
     }
 
     /** Returns the name under which a session was blocked. */
     public Optional<ClientName> blockOf(long session) {
-        return Optional.ofNullable(blockedSessions.get(session));
+        return blockedSessions.getOrDefault(session, Optional.empty());
     }
 }

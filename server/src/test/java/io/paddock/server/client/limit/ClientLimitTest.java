@@ -97,4 +97,21 @@ class ClientLimitTest {
                 .startsWith("digest:a")
                 .doesNotContain("\n", "hash");
     }
+
+    @Test
+    void theSessionOfAnOperatorAtABlockedAddressStaysExempt() {
+        Identity address = new Identity("ip", "10.0.0.1");
+        Identity operator = new Identity("sasl", "admin");
+        ActiveLimits limits = new ActiveLimits(
+                List.of(ClientLimit.requested("rate=0 ip:10.0.0.1", 0).orElseThrow()),
+                identities -> identities.contains(operator),
+                0);
+
+        limits.disconnected(1, List.of(address, operator), () -> true);
+        limits.disconnected(1, List.of(address), () -> true);
+        limits.disconnected(2, List.of(address), () -> true);
+
+        assertThat(limits.blockOf(1)).isEmpty();
+        assertThat(limits.blockOf(2)).isPresent();
+    }
 }

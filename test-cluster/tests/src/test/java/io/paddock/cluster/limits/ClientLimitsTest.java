@@ -142,7 +142,7 @@ final class ClientLimitsTest {
 
     @Test
     void aBacklogOfLargeAndSmallRequestsIsAnsweredOnceTheLimitExpires() throws Exception {
-        try (RawClient client = logIn(1, "brief", 120_000)) {
+        try (RawClient client = logIn(1, "brief", TIMEOUT_MS)) {
             shell(1, "limit slow digest:brief --rate 1 --for 2s");
 
             client.send(IntStream.rangeClosed(1, 500)
@@ -151,6 +151,19 @@ final class ClientLimitsTest {
 
             assertThat(client.takeReply(500, soon()).error()).isZero();
             assertThat(shell(1, "limit")).isEqualTo("No client is limited\n");
+        }
+    }
+
+    @Test
+    void aClientThatDoesNotPingWhileItWaitsGetsAllReplies() throws Exception {
+        shell(1, "limit slow digest:quiet --rate 5");
+        awaitLimits(true);
+        try (RawClient client = logIn(2, "quiet", 10_000)) {
+            assertThat(client.callAll(IntStream.rangeClosed(1, 300)
+                            .mapToObj(xid -> Requests.exists(xid, "/"))
+                            .toList()))
+                    .hasSize(300)
+                    .allMatch(reply -> reply.error() == 0);
         }
     }
 
