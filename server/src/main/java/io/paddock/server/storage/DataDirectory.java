@@ -77,6 +77,13 @@ public record DataDirectory(Path root, Path logRoot) {
         return root.resolve("purged");
     }
 
+    /** Makes this server repeat the last purge, which the sender of a snapshot may not have completed. */
+    public void forgetPurge() throws IOException {
+        if (Files.deleteIfExists(purged())) {
+            DurableFiles.forceDirectory(root);
+        }
+    }
+
     /** The directories whose files go away by themselves within minutes. */
     public List<Path> temporary() {
         return List.of(transfers(), replay(), trialStore(), unfinishedStore());

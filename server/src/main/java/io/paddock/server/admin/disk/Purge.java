@@ -82,7 +82,12 @@ public final class Purge {
 
     /** Returns whether this server has applied a purge that it has not completed. */
     public boolean isDue() {
-        return published.machine().metadata().lastPurge() > completed;
+        return published.machine().metadata().lastPurge() > completed();
+    }
+
+    /** See {@link DataDirectory#forgetPurge}. */
+    private long completed() {
+        return completed == 0 || Files.notExists(data.purged()) ? 0 : completed;
     }
 
     /** Returns the progress, and the directories that a purge leaves alone. */
@@ -94,7 +99,7 @@ public final class Purge {
                 .filter(file -> COPIES.matcher(file.getName()).matches())
                 .map(File::toPath);
         return new DescribePurge.Reply(
-                completed,
+                completed(),
                 obstacle,
                 Stream.concat(kept, data.temporary().stream())
                         .filter(path -> DataDirectory.bytesIn(path) > 0)
@@ -177,6 +182,10 @@ public final class Purge {
         DurableFiles.forceDirectory(past.files().log().live());
         DurableFiles.forceDirectory(data.store(storeNumber));
         DurableFiles.replace(data.purged(), (number + "\n").getBytes(ISO_8859_1));
+        if (data.newestStore() != storeNumber) {
+            data.forgetPurge();
+            return endSegment();
+        }
         completed = number;
         phase = Phase.END_SEGMENT;
         LOG.info("purged deleted data from the log, the store, the past and the change feed");

@@ -46,6 +46,7 @@ record StoreRebuild(DamagedFiles files, StoredLog log, SnapshotFiles snapshots) 
     void fromFetched(Checkpoint fetched) throws IOException {
         // First, so that no start compares the old store with a log that is half replaced.
         files.setAsideStore();
+        files.data().forgetPurge();
         Checkpoint copy = new Checkpoint(snapshots.unfinished(), fetched.position());
         WriteBehindStore.restoreFrom(fetched.directory(), copy.directory());
         log.adopt(copy, snapshots);

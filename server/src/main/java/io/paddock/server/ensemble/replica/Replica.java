@@ -229,8 +229,11 @@ public final class Replica implements ReplicatedState {
     public void install(Checkpoint checkpoint) throws IOException {
         LOG.info("installing the snapshot at {}", checkpoint.position());
         int next = data.newestStore() + 1;
+        data.forgetPurge();
         WriteBehindStore.restoreFrom(checkpoint.directory(), data.store(next));
         switchTo(next, "this server installed a snapshot");
+        // The purge of the previous store may have ended meanwhile.
+        data.forgetPurge();
         past.logChanged();
     }
 

@@ -7,7 +7,9 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.shell.EmbeddedShell;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -79,6 +81,44 @@ final class RetentionTest {
             }
             ensemble.awaitServing();
             assertThat(run(first, "get /small --at 0s")).endsWith("kept\n");
+        }
+    }
+
+    @Test
+    void aServerPurgesAgainAfterTheSnapshotOfOneThatHadNotFinished() throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3)
+                .embedded()
+                .withSteadyLeader()
+                .withConfig("paddock.diskReserveBytes", "0")
+                .withConfig("paddock.snapshotLogBytes", "1048576")
+                .withConfig("paddock.logEntriesKept", "0"))) {
+            ServerProcess leader = ensemble.awaitLeader(Duration.ofMinutes(2));
+            ServerProcess lagging = ensemble.server(leader.id() % 3 + 1);
+            soon().await(
+                            "the newest format",
+                            () -> run(leader, "get /zookeeper/paddock").contains("sequence.raise=true"));
+            String value = DiskSearch.value(random);
+            String backup = run(leader, "create /db " + value + "; get /zookeeper/paddock/snapshot")
+                    .replaceFirst("(?s).*?\\bid=(\\d+).*", "/zookeeper/paddock/snapshot/$1/end");
+            run(leader, "delete /db; set /zookeeper/paddock/purge all");
+            soon().await(
+                            "the follower's purge",
+                            () -> Files.exists(lagging.dataFolder().resolve("purged")));
+            lagging.stop();
+            try (OfficialClient client = OfficialClient.connect(leader.connectString(), 40_000)) {
+                for (int i = 0; i < 40; i++) {
+                    client.zookeeper().setData("/", new byte[500_000], -1);
+                }
+            }
+
+            lagging.start();
+            ensemble.awaitServing();
+            // On a slow machine, the server has closed the idle backup already.
+            EmbeddedShell.outputOf(leader.connectString(), "--operator", "get", backup);
+            awaitPurge(leader);
+
+            lagging.stop();
+            assertThat(DiskSearch.find(lagging.dataFolder(), value)).isEmpty();
         }
     }
 
