@@ -220,6 +220,9 @@ public final class OperatorServices implements AutoCloseable {
                 () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
         Runnable cleanUp = () -> {
             snapshots.closeIdle();
+            if (disks.purge().isDue()) {
+                snapshots.closeUnnamed();
+            }
             replication.trial().discardUnused(System.nanoTime());
         };
         threads.timer().every(IDLE_SNAPSHOTS_MS, () -> threads.worker().execute(cleanUp));
@@ -257,7 +260,7 @@ public final class OperatorServices implements AutoCloseable {
                     backups.begin(sender.isNamed() ? Series.MAIN : Series.UNLISTED);
                     return Answer.of(ErrorCode.OK);
                 };
-            case SNAPSHOT -> (wanted, sender) -> snapshots.read(wanted.argument(), sender);
+            case SNAPSHOT -> (wanted, sender) -> readBackup(snapshots, wanted.argument(), sender);
             case PAST -> (wanted, sender) -> past.read(wanted.argument(), sender);
             case PURGE -> (wanted, sender) -> Answer.of(purge.begin(wanted.argument()));
             case PURGE_STATUS ->
@@ -283,6 +286,12 @@ public final class OperatorServices implements AutoCloseable {
                         .orElse(Answer.of(ErrorCode.NO_NODE));
             case DELETE_TREE -> new SubtreeDeletion(published::znode);
         };
+    }
+
+    private Answer readBackup(BackupReading snapshots, String argument, Sender sender) {
+        return sender.isNamed() || !disks.purge().isDue()
+                ? snapshots.read(argument, sender)
+                : Answer.of(ErrorCode.THROTTLED_OP);
     }
 
     private RestoreRequest restoreRequest(Upload upload) {

@@ -163,6 +163,14 @@ public final class BackupReading {
         return part.records();
     }
 
+    /** Closes the trees of operators that the configuration does not name, because a frozen tree delays a purge. */
+    public void closeUnnamed() {
+        open.values().stream()
+                .filter(reading -> !reading.reader.isNamed())
+                .toList()
+                .forEach(this::close);
+    }
+
     /** Closes trees that nobody reads any longer. */
     public void closeIdle() {
         long now = nanoTime.getAsLong();

@@ -43,6 +43,11 @@ public final class EarlierOperatorRule {
         }
     }
 
+    /** Returns whether a request to finalize at this format would put the rule in force. */
+    public static boolean followsFrom(String format) {
+        return format.equals(String.valueOf(FORMAT_OF_RELEASE));
+    }
+
     /** Returns whether the ensemble has run that release. */
     public boolean applies() {
         ClusterMetadata state = metadata.get();

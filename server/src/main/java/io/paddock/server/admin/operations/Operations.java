@@ -95,7 +95,7 @@ public final class Operations implements OperatorActions {
     }
 
     private Next runAudited(Call.Operate wanted, long session, Sender sender) {
-        boolean isAdmitted = sender.maySend(wanted.request()) && isEnabled(wanted.request());
+        boolean isAdmitted = sender.maySend(wanted) && isEnabled(wanted.request());
         Next next = isAdmitted ? run(wanted, sender) : Answer.of(ErrorCode.NO_AUTH);
         ErrorCode error = next instanceof Answer answer ? answer.error() : ErrorCode.OK;
         audit.operatorAsked(

@@ -92,7 +92,7 @@ final class RestoreAttempt {
                 + ": upgrade all servers, then run 'upgrade finalize'");
     }
 
-    private Conclusion refusal(String reason) {
+    Conclusion refusal(String reason) {
         return new Conclusion(ControlCodec.encode(new ControlRecord.RejectUpload(upload)), reason);
     }
 }

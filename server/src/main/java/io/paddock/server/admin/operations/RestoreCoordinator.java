@@ -1,12 +1,18 @@
 package io.paddock.server.admin.operations;
 
 import io.paddock.machine.CoordinationMachine;
+import io.paddock.path.ZnodePath;
 import io.paddock.server.admin.operations.RestoreAttempt.Conclusion;
+import io.paddock.server.client.limit.ClientLimit;
+import io.paddock.server.ensemble.replica.UnchangedUpload;
 import io.paddock.server.request.state.TreeGrants.Grant;
 import io.paddock.server.storage.backup.CurrentTree;
 import io.paddock.server.storage.backup.DryRunVerdict;
 import io.paddock.server.storage.backup.UploadedFile;
 import io.paddock.store.StoreException;
+import io.paddock.tree.Bytes;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -67,19 +74,23 @@ public final class RestoreCoordinator {
     private void run(long upload, Sender sender) {
         try {
             attempt(upload, sender);
-        } catch (InterruptedException | CancellationException | StoreException stopped) {
+        } catch (InterruptedException | CancellationException | StoreException | IOException stopped) {
             LOG.info("stopped verifying a backup: {}", stopped.toString());
         } finally {
             unfinished.remove(upload);
         }
     }
 
-    private void attempt(long upload, Sender sender) throws InterruptedException {
+    private void attempt(long upload, Sender sender) throws InterruptedException, IOException {
         long version = UploadedFile.version(tree);
         RestoreAttempt attempt = new RestoreAttempt(upload, version, System.nanoTime());
         while (isWanted(upload, sender)) {
             Optional<Conclusion> conclusion = attempt.take(verdicts.apply(version), machine.get(), System.nanoTime());
             if (conclusion.isPresent()) {
+                if (conclusion.get().refusal().isEmpty() && !sender.isTrusted() && changesLimits(version)) {
+                    conclusion = Optional.of(
+                            attempt.refusal("it has other client limits, which only a trusted operator may change"));
+                }
                 if (isWanted(upload, sender)) {
                     propose(upload, conclusion.get());
                 }
@@ -87,6 +98,17 @@ public final class RestoreCoordinator {
             }
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         }
+    }
+
+    private boolean changesLimits(long version) throws IOException {
+        Bytes saved = UploadedFile.dataOf(ZnodePath.CLIENT_LIMITS, new UnchangedUpload(tree, version));
+        return !limitsIn(saved).equals(limitsIn(tree.data(ZnodePath.CLIENT_LIMITS)));
+    }
+
+    private static Set<ClientLimit> limitsIn(Bytes data) {
+        return ClientLimit.decode(data.isNull() ? "" : new String(data.array(), StandardCharsets.UTF_8)).stream()
+                .filter(limit -> limit.isInForce(System.currentTimeMillis()))
+                .collect(Collectors.toSet());
     }
 
     /** A client that is an operator by the ACLs loses that right with the first ACL that refuses it. */

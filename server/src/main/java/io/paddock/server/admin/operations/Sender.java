@@ -2,6 +2,7 @@ package io.paddock.server.admin.operations;
 
 import io.paddock.acl.Identity;
 import io.paddock.server.request.state.TreeGrants.Grant;
+import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.ReservedRequest;
 import java.util.List;
 import java.util.Optional;
@@ -51,8 +52,12 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
         return isOperator() && rights != Rights.REMOTE_ACLS;
     }
 
-    boolean maySend(ReservedRequest request) {
-        return switch (request.senders()) {
+    boolean maySend(Call.Operate wanted) {
+        if (wanted.request() == ReservedRequest.FINALIZE_UPGRADE
+                && EarlierOperatorRule.followsFrom(wanted.argument())) {
+            return isTrusted();
+        }
+        return switch (wanted.request().senders()) {
             case ALL -> true;
             case NAMED -> isNamed();
             case OPERATORS -> isOperator();

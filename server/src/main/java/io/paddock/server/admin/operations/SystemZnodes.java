@@ -31,7 +31,7 @@ public record SystemZnodes(PublishedState state) {
         boolean isReplaced = ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER)
                 && !path.equals(ZnodePath.CONFIG)
                 && !ZnodePath.isWithin(path, ZnodePath.UPLOAD);
-        // Every operator may change the client limits.
+        // RestoreCoordinator decides about the client limits.
         boolean isOfLimits =
                 (path.equals(OperatorPaths.ROOT) || path.equals(ZnodePath.CLIENT_LIMITS)) && acl.equals(Acl.READ_ONLY);
         return !isReplaced || isOfLimits || AccessCheck.allowsEverything(acl, identities);

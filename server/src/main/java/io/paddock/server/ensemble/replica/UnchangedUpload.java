@@ -10,7 +10,7 @@ import java.util.concurrent.CancellationException;
  * A changing tree that returns no part of an upload that is newer than a version. So a reader cannot mix the bytes of two
  * versions; it gets a {@link CancellationException}.
  */
-record UnchangedUpload(CurrentTree tree, long version) implements CurrentTree {
+public record UnchangedUpload(CurrentTree tree, long version) implements CurrentTree {
 
     static CancellationException changed() {
         return new CancellationException("the upload was changed or deleted");

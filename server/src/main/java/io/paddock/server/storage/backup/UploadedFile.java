@@ -1,10 +1,15 @@
 package io.paddock.server.storage.backup;
 
+import io.paddock.backupfile.BackupReader;
+import io.paddock.backupfile.ReadingRules;
 import io.paddock.path.ZnodePath;
+import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A file that an operator has uploaded into the tree, in parts: the children of {@link ZnodePath#UPLOAD}, whose names are
@@ -48,6 +53,19 @@ public final class UploadedFile extends InputStream {
     /** Returns the path of a part. The first one has the number 0. */
     public static String pathOf(int part) {
         return ZnodePath.withSuffix(ZnodePath.UPLOAD + "/", part);
+    }
+
+    /** Returns the data of a znode in the current upload, which must be verified. It is empty if there is no such znode. */
+    public static Bytes dataOf(String path, CurrentTree tree) throws IOException {
+        AtomicReference<Bytes> found = new AtomicReference<>(Bytes.EMPTY);
+        try (BackupReader backup = new BackupReader(new UploadedFile(tree), ReadingRules.ANY_SIZE)) {
+            backup.read(znode -> {
+                if (znode.path().equals(path) && znode.length() > 0) {
+                    found.set(Bytes.of(znode.data()));
+                }
+            });
+        }
+        return Objects.requireNonNull(found.get());
     }
 
     /** Opens the next part if necessary. A missing part ends the file. */

@@ -148,6 +148,16 @@ final class BackupReadingTest {
         assertThat(reading.read(id + "/0", stranger("10.0.0.1")).error()).isEqualTo(ErrorCode.OK);
     }
 
+    @Test
+    void onlyNamedOperatorsCanDelayAPurge() {
+        read("");
+        reading.read("", stranger("10.0.0.1"));
+
+        reading.closeUnnamed();
+
+        assertThat(frozen).extracting(tree -> tree.isClosed).containsExactly(false, true);
+    }
+
     private Sender stranger(String address) {
         List<Identity> identities = List.of(new Identity("ip", address));
         return new Sender(identities, Sender.Rights.ACLS, Optional.of(grants.open(identities)));

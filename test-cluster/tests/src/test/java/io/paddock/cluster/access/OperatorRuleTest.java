@@ -17,9 +17,11 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.Handshake;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Requests;
+import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.outcome.ErrorCode;
+import io.paddock.path.ZnodePath;
 import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,6 +33,12 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -100,6 +108,50 @@ final class OperatorRuleTest {
         }
     }
 
+    @Test
+    void aRemoteOperatorRestoresOnlyABackupWithThePresentLimits(@TempDir Path directory) throws Exception {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded())) {
+            server = ensemble.server(1);
+            Path free = directory.resolve("free");
+            Path blocking = directory.resolve("blocking");
+            new EmbeddedShell(server.connectString(), "")
+                    .run(
+                            "-c",
+                            "limit block digest:shop; snapshot save %s; limit remove digest:shop; snapshot save %s"
+                                    .formatted(blocking, free));
+
+            assertThat(restoreFromElsewhere(blocking)).contains("last.restored=false", "other client limits");
+            assertThat(restoreFromElsewhere(free)).contains("last.restored=true");
+        }
+    }
+
+    private String restoreFromElsewhere(Path file) throws Exception {
+        Stat upload = new Stat();
+        try (OfficialClient client = OfficialClient.connect(server.connectString(), 40_000)) {
+            if (client.zookeeper().exists(ZnodePath.UPLOAD, false) != null) {
+                client.zookeeper().delete(ZnodePath.UPLOAD + "/0000000000", -1);
+                client.zookeeper().delete(ZnodePath.UPLOAD, -1);
+            }
+            client.zookeeper()
+                    .create(ZnodePath.UPLOAD, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT, upload);
+            client.zookeeper()
+                    .create(
+                            ZnodePath.UPLOAD + "/",
+                            Files.readAllBytes(file),
+                            Ids.OPEN_ACL_UNSAFE,
+                            CreateMode.PERSISTENT_SEQUENTIAL);
+        }
+        Supplier<String> outcome = () -> EmbeddedShell.outputOf(server.connectString(), "get", ROOT + "restore");
+        try (RawClient client = RawClient.connectFrom(ELSEWHERE, server.address())) {
+            assertThat(client.handshake(Handshake.forNewSession(40_000), soon()))
+                    .isPresent();
+            client.send(Requests.setData(1, ROOT + "restore", String.valueOf(upload.getCzxid())));
+            soon().await("the outcome", () -> outcome.get().contains("last.upload=" + upload.getCzxid()));
+        }
+        return outcome.get();
+    }
+
     private void prepare(Origin origin) throws Exception {
         if (origin == Origin.MIGRATED) {
             try (LocalEnsemble old = LocalEnsemble.start(EnsembleSettings.of(ServerKind.ZOOKEEPER, 1))) {
@@ -132,6 +184,9 @@ final class OperatorRuleTest {
 
     private void tryAll(String setting, boolean isInherited, String secret, String earlierSecret) throws Exception {
         EmbeddedShell shell = new EmbeddedShell(server.connectString(), "");
+        soon().await(
+                        "the newest format",
+                        () -> shell.run("get", "/zookeeper/paddock").contains("sequence.raise=true"));
         for (boolean isOpen : List.of(false, true)) {
             shell.run("--operator", "-c", (isOpen ? "delete /closed" : "create /closed x ip:10.0.0.1:r") + "; limit");
             for (String login : List.of(ANN, secret, earlierSecret)) {
@@ -153,7 +208,7 @@ final class OperatorRuleTest {
     }
 
     private static List<Boolean> expected(boolean isOperator, boolean isTrusted, boolean isNamed) {
-        return List.of(isOperator, isTrusted, isTrusted, isTrusted, isTrusted, isTrusted, isNamed);
+        return List.of(isOperator, isTrusted, isTrusted, isTrusted, isTrusted, isTrusted, isNamed, isTrusted);
     }
 
     private List<Boolean> admitted(String source, String login) throws Exception {
@@ -169,7 +224,8 @@ final class OperatorRuleTest {
                             Requests.getData(4, ROOT + "limits"),
                             Requests.setData(5, ROOT + "limit", "invalid"),
                             Requests.setData(6, ROOT + "removed-limit", "invalid"),
-                            Requests.setData(7, ROOT + "purge", "invalid")))
+                            Requests.setData(7, ROOT + "purge", "invalid"),
+                            Requests.setData(8, ROOT + "format", "6")))
                     .stream()
                     .map(reply -> reply.error() != ErrorCode.NO_AUTH.code())
                     .toList();
