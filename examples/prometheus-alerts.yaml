@@ -44,7 +44,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "An fsync on {{ $labels.instance }} takes {{ $value | humanize }} ms on average"
-          action: Every write waits for the disk. Find out what else uses it, or move the log to a disk of its own (dataLogDir).
+          action: Writes wait for the disks of a quorum. Find out what else uses this one, or move the log to a disk of its own (dataLogDir).
           docs: docs/reference/log-messages.md#disks-and-files
 
       - alert: PaddockStatesDiffer
