@@ -11,6 +11,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Operations on files and directories whose result survives a power loss. */
@@ -56,8 +57,18 @@ public final class DurableFiles {
         Path fresh = file.resolveSibling(file.getFileName() + ".tmp");
         Files.write(fresh, content);
         force(fresh);
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        forceDirectory(file.toAbsolutePath().getParent());
+        move(fresh, file);
+    }
+
+    /** Renames atomically within a file system, and fsyncs both directories. It replaces a file at the new name. */
+    public static void move(Path from, Path to) throws IOException {
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        Path left = from.toAbsolutePath().getParent();
+        Path entered = to.toAbsolutePath().getParent();
+        forceDirectory(entered);
+        if (!Objects.equals(left, entered)) {
+            forceDirectory(left);
+        }
     }
 
     /** Fsyncs a directory and everything below it. */

@@ -225,8 +225,7 @@ public final class SnapshotFiles {
      */
     public void receive(Path unfinished, LogPosition position) throws IOException {
         Path named = directory.resolve(position.term() + "_" + position.index() + RECEIVED);
-        Files.move(unfinished, named, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.forceDirectory(directory);
+        DurableFiles.move(unfinished, named);
         synchronized (this) {
             received = Optional.of(new Checkpoint(named, position));
         }

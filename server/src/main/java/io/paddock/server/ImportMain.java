@@ -147,8 +147,8 @@ public final class ImportMain {
                     .toList();
         }
         for (Path path : made) {
-            Files.move(path, root.resolve(path.getFileName()));
+            DurableFiles.move(path, root.resolve(path.getFileName()));
         }
-        Files.move(work.log(), new DataDirectory(root, logRoot).log());
+        DurableFiles.move(work.log(), new DataDirectory(root, logRoot).log());
     }
 }

@@ -13,6 +13,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.paddock.server.admin.OperatorServices;
 import io.paddock.server.ensemble.Membership;
 import io.paddock.server.ensemble.Replication;
+import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -65,6 +66,15 @@ class ServerBoundariesTest {
             .should()
             .callMethod(Files.class, "exists", Path.class, LinkOption[].class)
             .because("it returns false for errors, unlike DurableFiles.exists");
+
+    /** No data depends on the renames of the first two exceptions. The third may copy to another file system. */
+    @ArchTest
+    static final ArchRule RENAMES_SURVIVE_A_POWER_LOSS = noClasses()
+            .that()
+            .haveNameNotMatching(".*\\.(StartReport|RestoreDryRun|ZooKeeperExport)")
+            .should()
+            .callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
+            .because("it fsyncs no directory, unlike DurableFiles.move");
 
     @ArchTest
     static final ArchRule SUBPACKAGES_HAVE_NO_CYCLES =

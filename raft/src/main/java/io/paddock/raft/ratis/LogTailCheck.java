@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.slf4j.Logger;
@@ -126,8 +125,7 @@ final class LogTailCheck {
     private void rename(Segment segment, long last) throws IOException {
         Path name = LogFiles.closedName(directory, segment.first(), last);
         LOG.info("{} ends with entry {}: renaming it to {}", segment.file(), last, name.getFileName());
-        Files.move(segment.file(), name, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.forceDirectory(directory);
+        DurableFiles.move(segment.file(), name);
     }
 
     private static IOException damaged(Segment segment, SegmentReader reader) {

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -89,11 +88,10 @@ public final class PrivateFiles {
                         Files.getFileAttributeView(fresh, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS));
             }
             channel.force(true);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(fresh, file);
         } finally {
             Files.deleteIfExists(fresh);
         }
-        DurableFiles.forceDirectory(file.toAbsolutePath().getParent());
     }
 
     private static FileAttribute<?>[] permissions(Path path, String mode) {

@@ -35,7 +35,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -343,7 +342,7 @@ final class MigrationRollback {
         for (Path path : own) {
             Path kept = path.resolveSibling(KEPT);
             PrivateFiles.createFolders(kept);
-            Files.move(path, kept.resolve(path.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.move(path, kept.resolve(path.getFileName()));
         }
         takeover.end();
         DurableFiles.forceDirectory(data.root());

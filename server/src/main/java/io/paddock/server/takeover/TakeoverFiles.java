@@ -11,7 +11,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +52,7 @@ public record TakeoverFiles(DataDirectory data) {
         Path ended = data.root().resolve("takeover.ended");
         DurableFiles.deleteTree(ended);
         if (isInProgress()) {
-            Files.move(data.takeover(), ended, StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.forceDirectory(data.root());
+            DurableFiles.move(data.takeover(), ended);
             DurableFiles.deleteTree(ended);
         }
     }

@@ -9,7 +9,6 @@ import io.paddock.server.storage.past.PastFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -124,7 +123,7 @@ record DamagedFiles(DataDirectory data, Space space) {
 
     /** Ends the repair. */
     void complete() throws IOException {
-        move(storeNote().file(), folder().resolve(NOTE));
+        DurableFiles.move(storeNote().file(), folder().resolve(NOTE));
     }
 
     private boolean isComplete() throws IOException {
@@ -135,7 +134,7 @@ record DamagedFiles(DataDirectory data, Space space) {
         if (isComplete() && !deleteIfSuperseded()) {
             for (Path folder : folders()) {
                 if (DurableFiles.exists(folder)) {
-                    move(folder, unused(folder));
+                    DurableFiles.move(folder, unused(folder));
                 }
             }
         }
@@ -147,7 +146,7 @@ record DamagedFiles(DataDirectory data, Space space) {
         if (DurableFiles.exists(path)) {
             Path folder = path.resolveSibling(FOLDER);
             PrivateFiles.claimFolder(folder);
-            move(path, unused(folder.resolve(path.getFileName())));
+            DurableFiles.move(path, unused(folder.resolve(path.getFileName())));
         }
     }
 
@@ -157,12 +156,6 @@ record DamagedFiles(DataDirectory data, Space space) {
             name = wanted.resolveSibling(wanted.getFileName() + "." + number);
         }
         return name;
-    }
-
-    private static void move(Path from, Path to) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.forceDirectory(to.getParent());
-        DurableFiles.forceDirectory(from.getParent());
     }
 
     /** Records that a sound copy has everything that is in the directory. */
@@ -206,7 +199,7 @@ record DamagedFiles(DataDirectory data, Space space) {
 
     /** Deletes the files of the closed store and its checkpoints. Their names stay: one may stand for an empty log. */
     void deleteStore(SnapshotFiles snapshots) throws IOException {
-        Files.move(data.store(data.newestStore()), data.unfinishedStore(), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.move(data.store(data.newestStore()), data.unfinishedStore());
         DurableFiles.deleteTree(data.unfinishedStore());
         PrivateFiles.claimFolder(data.store(data.newestStore()));
         for (Checkpoint checkpoint : snapshots.newestFirst()) {

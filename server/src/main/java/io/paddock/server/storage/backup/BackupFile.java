@@ -14,7 +14,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * Writes a backup in the format of {@code bin/shell.sh snapshot save}, which {@code docs/internals/formats.md} describes. A file with its final name is
@@ -67,8 +66,7 @@ final class BackupFile implements AutoCloseable {
         } catch (InvalidBackupException invalid) {
             throw new IOException("the backup failed its verification: " + invalid.getMessage(), invalid);
         }
-        Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.forceDirectory(target.toAbsolutePath().getParent());
+        DurableFiles.move(unfinished, target);
     }
 
     /** Deletes the file if it is not finished. */

@@ -12,7 +12,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -139,8 +138,7 @@ public record PastFiles(DataDirectory data, KeptLog log) {
             if (isDoomed.test(base)) {
                 Path doomed = data.past().resolve(base.name() + ".deleted");
                 DurableFiles.deleteTree(doomed);
-                Files.move(base.directory(), doomed, StandardCopyOption.ATOMIC_MOVE);
-                DurableFiles.forceDirectory(data.past());
+                DurableFiles.move(base.directory(), doomed);
             }
         }
         for (Path file : list(data.past())) {

@@ -135,8 +135,7 @@ public record ZooKeeperExport(ZooKeeperFolders folders) {
         Path draft = file.resolveSibling(name + ".draft");
         Files.writeString(draft, Long.toString(number));
         DurableFiles.force(draft);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.forceDirectory(folders.snapshots());
+        DurableFiles.move(draft, file);
     }
 
     /**
