@@ -18,6 +18,25 @@ groups:
           action: Start the server. If it does not start, it prints the reason and the remedy.
           docs: docs/reference/log-messages.md#the-server-does-not-start-or-waits
 
+      # A deleted pod is no target, so it has no "up" at all. With several ensembles, repeat this rule for each.
+      - alert: PaddockAbsent
+        expr: absent(up{job=~"paddock.*"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: Prometheus finds no server of Paddock
+          action: Check whether the servers or their pods exist, and whether the name of the job begins with "paddock".
+          docs: docs/operate/troubleshooting.md
+
+      - alert: PaddockFollowerMissing
+        expr: quorum_size - 1 - synced_followers > 0
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} of the voters do not follow the leader {{ $labels.instance }}"
+          action: The shell's "health" names them, and the remedy.
+          docs: docs/operate/diagnose.md
+
       - alert: PaddockNoLeader
         expr: raft_leader_id == -1
         for: 30s

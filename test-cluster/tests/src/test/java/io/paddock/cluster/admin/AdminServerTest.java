@@ -17,6 +17,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -305,7 +306,7 @@ final class AdminServerTest {
             dashboard.findValuesAsText("expr").forEach(each -> expressions.add(each.replace("$job", "paddock")));
             for (String expression : expressions) {
                 // With 'bool', a comparison returns 0 instead of nothing.
-                String comparing = expression.replaceAll(" (==|[<>]=?) ", " $1 bool ");
+                String comparing = expression.replace("absent(", "(").replaceAll(" (==|[<>]=?) ", " $1 bool ");
                 // A server that answers one scrape too late has no samples until the next one.
                 Deadline.in(TIMEOUT)
                         .await(
@@ -313,6 +314,21 @@ final class AdminServerTest {
                                 () -> !prometheus.query(comparing).isEmpty());
             }
         }
+    }
+
+    @Test
+    void alertsFireWhenPodsAreGone() throws Exception {
+        String promtool =
+                Path.of(Prometheus.program()).resolveSibling("promtool").toString();
+        Clients.require("promtool", List.of(promtool, "--version"));
+
+        Process check = new ProcessBuilder(promtool, "test", "rules", "src/test/resources/alert-cases.yaml")
+                .redirectErrorStream(true)
+                .start();
+
+        assertThat(new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                .contains("SUCCESS");
+        assertThat(check.waitFor()).isZero();
     }
 
     private static double metric(String name) throws Exception {
