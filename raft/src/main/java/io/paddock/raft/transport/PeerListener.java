@@ -152,19 +152,19 @@ final class PeerListener implements Closeable {
             authenticate(accepted, channel);
             accepted.tcp().setSoTimeout(0);
             Receipts receipts = new Receipts(server, requests, channel, handlers.following());
-            boolean isKnown = false;
+            Optional<RaftPeerId> sender = Optional.empty();
             while (!isClosed) {
                 Frame frame = channel.receive(receipts);
                 boolean isOffer = frame.kind() == Frame.Kind.SNAPSHOT_NOTICE;
-                if (!isKnown
+                if (sender.isEmpty()
                         && (isOffer || frame.kind() == Frame.Kind.APPEND)
                         && handlers.guard().mayCampaign()
                         && handlers.watch().isOnlyVoter()) {
                     throw new IOException("it leads another ensemble, and must not replace this server's log");
                 }
-                if (!isKnown && frame.kind() == Frame.Kind.APPEND) {
-                    isKnown = true;
-                    senders.sentBy(senderOf(frame), channel);
+                if (frame.kind() == Frame.Kind.APPEND) {
+                    sender = sender.isPresent() ? sender : Optional.of(senderOf(frame));
+                    senders.sentBy(sender.get(), channel);
                 }
                 handle(channel, frame, receipts);
             }

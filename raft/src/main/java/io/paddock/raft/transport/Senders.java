@@ -15,9 +15,11 @@ final class Senders<C> {
 
     private final Map<RaftPeerId, C> newest = new ConcurrentHashMap<>();
 
-    /** Records that the connection belongs to {@code sender}. */
+    /** Called for each request, because after a pause this server may read an abandoned connection last. */
     void sentBy(RaftPeerId sender, C connection) {
-        newest.put(sender, connection);
+        if (newest.get(sender) != connection) {
+            newest.put(sender, connection);
+        }
     }
 
     /** Called when a connection has ended. Returns the server whose newest connection it was, if any. */
