@@ -192,7 +192,7 @@ final class RatisRun {
         DivisionInfo info = division.getInfo();
         ReadIndex.Question question = new ReadIndex.Question(number, info.getCurrentTerm());
         RaftPeerId leader = info.getLeaderId();
-        // After the term, which stands still once this run is closed.
+        // After the term, which does not change once this run is closed.
         if (leader == null || !info.isAlive()) {
             return;
         }

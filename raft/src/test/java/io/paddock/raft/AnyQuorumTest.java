@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three real servers, of which one has a disk that stands still. */
+/** Three real servers, of which one has a stalled disk. */
 @Timeout(180)
 final class AnyQuorumTest {
     @TempDir

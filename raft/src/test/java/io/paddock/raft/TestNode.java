@@ -90,7 +90,7 @@ public final class TestNode implements PeerGuard, AutoCloseable {
         return keepsPeerWaiting;
     }
 
-    /** Lets the guard report that its disk has stood still for an hour, while a peer waits. */
+    /** Lets the guard report that its disk has stalled for an hour, while a peer waits. */
     void stallRecord() {
         writingMs = TimeUnit.HOURS.toMillis(1);
         keepsPeerWaiting = true;

@@ -41,7 +41,7 @@ final class CommitNotifications {
     }
 
     /** Returns a number that grows with each commit that the follower could hear of. */
-    long news() {
+    long version() {
         return newest() + newestCommit();
     }
 

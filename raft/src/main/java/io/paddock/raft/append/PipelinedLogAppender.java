@@ -436,7 +436,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
             if (!isNotificationDue()) {
                 return Sending.NOTHING;
             }
-            if (held.holds(notifications.news(), holdMs, System.nanoTime())) {
+            if (held.holds(notifications.version(), holdMs, System.nanoTime())) {
                 return nextLookNanos - held.endNanos() <= 0 ? Sending.NOTHING : Sending.LEFT;
             }
             notifications.sending();

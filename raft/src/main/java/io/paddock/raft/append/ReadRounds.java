@@ -59,7 +59,7 @@ public final class ReadRounds {
         }
     }
 
-    /** The term of a closed Ratis stands still, while its next run may vote. */
+    /** The term of a closed Ratis does not change, while its next run may vote. */
     private static boolean leads(DivisionInfo info, long term) {
         return info.getCurrentTerm() == term && info.isLeader() && info.isAlive();
     }

@@ -50,7 +50,7 @@ final class BacklogRule {
      * Returns whether this server should neither lead nor serve.
      *
      * @param stepMs the time since the last call in which this process has run
-     * @param limitMs how much later than a quorum it may flush an entry, besides twice the time that the quorum took
+     * @param limitMs how much later than a quorum it may flush an entry, in addition to twice the time that the quorum took
      */
     boolean look(View view, long stepMs, long limitMs) {
         nowMs += stepMs;

@@ -265,7 +265,7 @@ public final class ProgressWatch {
                 && verdict.silentMs() < 2 * timeouts.progressMs();
     }
 
-    /** Returns whether the disk with the guard's record and the store stands still. The log may be on another one. */
+    /** Returns whether the disk with the guard's record and the store has stalled. The log may be on another one. */
     public boolean isStalled(PeerGuard guard) {
         return guard.writingMs() >= 2 * timeouts.progressMs() + RECORD_FSYNCS * speed.atMostMs();
     }

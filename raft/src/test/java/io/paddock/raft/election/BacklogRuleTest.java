@@ -14,7 +14,7 @@ final class BacklogRuleTest {
     private final BacklogRule rule = new BacklogRule();
 
     @Test
-    void aDiskMayBeLateButNotStandStill() {
+    void aDiskMayBeLateButNotStall() {
         assertThat(exceededAfter(at -> new View(true, 1_000 + at, at, 1_000 + at, false)))
                 .isEqualTo(NEVER);
         assertThat(exceededAfter(at -> new View(true, 999_008, 999_007, 999_008, false)))
