@@ -3,7 +3,7 @@ package io.paddock.server.config;
 /**
  * How requests flow into the Raft log.
  *
- * @param linearizableReads {@code paddock.linearizableReads}: every read goes through the log
+ * @param linearizableReads {@code paddock.linearizableReads}: every read sees all acknowledged writes
  * @param batchBytesMax {@code paddock.batchBytesMax}: the longest Raft entry made of several writes
  * @param batchesInFlightMax {@code paddock.batchesInFlightMax}: batches that leave without a pause
  * @param leaderPriority {@code paddock.leaderPriority}: the voter with the highest one leads

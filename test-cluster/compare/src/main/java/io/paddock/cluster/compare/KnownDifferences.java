@@ -20,6 +20,10 @@ public final class KnownDifferences {
             Clients, configuration files and monitoring written for ZooKeeper work with Paddock. This page lists every intended difference, grouped by who is affected. Any other difference is a defect. You need it only if you come from ZooKeeper.
 
             `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. `SettingsDifferentialTest` does the same for settings. The page is generated from that list.
+
+            **Deleted data stays on disk**, and [operators](../operate/security.md#operators) can read it \
+            through the client port for 24 hours. ZooKeeper keeps it in its logs, but serves none. \
+            [Shorten that time](../operate/past.md#retention), or [purge it](../operate/past.md#purge).
             """;
 
     private static final String MISSING = """
