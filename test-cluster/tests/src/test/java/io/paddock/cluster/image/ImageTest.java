@@ -126,19 +126,19 @@ final class ImageTest {
                 .isEqualTo(4);
         assertThat(data.resolve("data/myid")).hasContent("1");
         assertThat(data.resolve("data/raft")).isDirectory();
-        assertThat(first.log()).doesNotContain("secret");
+        assertThat(first.log()).doesNotContain("s3cret");
     }
 
     private Container bitnami(int id) throws IOException {
         Path secrets = volume();
-        Files.writeString(secrets.resolve("passwords"), "other,a\"secret\\\n");
+        Files.writeString(secrets.resolve("passwords"), "other,a\"s3cret\\\n");
         return container()
                 .with("ZOO_SERVER_ID=" + id, "ZOO_PORT_NUMBER=218" + id, "ZOO_ENABLE_ADMIN_SERVER=no")
                 .with("ZOO_SERVERS=127.0.0.1:2888:3888,127.0.0.2:2888:3888,127.0.0.3:2888:3888")
                 .with("ZOO_ENABLE_AUTH=yes", "ZOO_SERVER_USERS=bob,ann", "ZOO_SERVER_PASSWORDS_FILE=/secrets/passwords")
-                .with("ZOO_CLIENT_USER=ann", "ZOO_CLIENT_PASSWORD=a\"secret\\", "ZOO_HEAP_SIZE=128")
-                .with("ZOO_ENABLE_QUORUM_AUTH=yes", "ZOO_QUORUM_LEARNER_USER=zk", "ZOO_QUORUM_LEARNER_PASSWORD=secret")
-                .with("ZOO_QUORUM_SERVER_USERS=zk", "ZOO_QUORUM_SERVER_PASSWORDS=secret", "ZOO_DATA_LOG_DIR=")
+                .with("ZOO_CLIENT_USER=ann", "ZOO_CLIENT_PASSWORD=a\"s3cret\\", "ZOO_HEAP_SIZE=128")
+                .with("ZOO_ENABLE_QUORUM_AUTH=yes", "ZOO_QUORUM_LEARNER_USER=zk", "ZOO_QUORUM_LEARNER_PASSWORD=s3cret")
+                .with("ZOO_QUORUM_SERVER_USERS=zk", "ZOO_QUORUM_SERVER_PASSWORDS=s3cret", "ZOO_DATA_LOG_DIR=")
                 .mounting(secrets, "/secrets")
                 .readOnlyAs(4711);
     }
@@ -164,6 +164,8 @@ final class ImageTest {
                 .isEqualTo("[zookeeper]\n");
         assertThat(second.output("echo ruok | nc -w 60 localhost 22181")).isEqualTo("imok");
         assertThat(second.output(OPTIONS)).contains("-Xmx128M");
+        assertThat(second.output("paddock shell --operator get /zookeeper/paddock/rights"))
+                .contains("super=true");
         assertThat(data.resolve("myid")).hasContent("1");
         assertThat(log.resolve("raft")).isDirectory();
     }
