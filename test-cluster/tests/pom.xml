@@ -124,7 +124,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- After the others, because their scripts must end within two minutes. -->
+            <!-- After the others: their scripts and queries need many seconds of CPU time, and have timeouts. -->
             <id>alone</id>
             <phase>test</phase>
             <goals>
