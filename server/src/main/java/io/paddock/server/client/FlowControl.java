@@ -91,15 +91,17 @@ final class FlowControl {
 
     /** Returns whether a limited client has sent more than this server keeps for it. */
     boolean isOverrun(RequestFrames frames) {
+        if (isPaused && gate.budget().isCrowded()) {
+            return frames.bytes() > SHARE_STEP_BYTES;
+        }
         return frames.bytes() - gate.limits().frameBytesMax() > BACKLOG_BYTES_MAX;
     }
 
     /** Starts or stops reading. */
     void adjustReading(RequestFrames frames, RequestMemory memory) {
-        boolean readsAhead = isLimited && isPaused && !gate.budget().isCrowded();
-        boolean isHeldBack = (isPaused && !readsAhead)
-                || memory.isAwaited()
-                || (gate.budget().isCrowded() && frames.hasFrame());
+        boolean readsAhead = isLimited && isPaused;
+        boolean isHeldBack = memory.isAwaited()
+                || (!readsAhead && (isPaused || (gate.budget().isCrowded() && frames.hasFrame())));
         boolean mayRead = !isHeldBack && (readsAhead || memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
         pipeline.setReadingPaused(isHeldBack);
         if (mayRead != isReading) {

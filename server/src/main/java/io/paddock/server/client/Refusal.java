@@ -58,7 +58,7 @@ public enum Refusal {
             "its authentication failed: %s", "Correct its credentials, or the authentication settings of this server"),
     BLOCKED("an operator has blocked %s", "Repair the client, then run the shell's 'limit remove'"),
     BACKLOG(
-            "a limit slows it, and 16 MiB of its requests are waiting",
+            "a limit slows it, and too many of its requests are waiting",
             "Let the client send fewer requests at once, or raise the rate of its limit"),
     TLS_PLAIN_TEXT(
             "it sent plain text to a port that expects TLS",

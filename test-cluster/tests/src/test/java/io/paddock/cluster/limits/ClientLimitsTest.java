@@ -17,6 +17,7 @@ import io.paddock.cluster.wire.WireWriter;
 import io.paddock.cluster.wire.Xid;
 import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.shell.EmbeddedShell;
+import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,7 +97,11 @@ final class ClientLimitsTest {
     }
 
     private static RawClient logIn(int server, String user, int timeoutMs) throws Exception {
-        RawClient client = RawClient.openSession(ensemble.server(server).address(), timeoutMs);
+        return logIn(ensemble.server(server), user, timeoutMs);
+    }
+
+    private static RawClient logIn(ServerProcess server, String user, int timeoutMs) throws Exception {
+        RawClient client = RawClient.openSession(server.address(), timeoutMs);
         client.call(
                 new Request(
                         Xid.AUTH,
@@ -189,6 +194,30 @@ final class ClientLimitsTest {
             assertThat(gone.await(1, TimeUnit.MINUTES)).isTrue();
             assertThat(observer.zookeeper().exists("/alive", false)).isNotNull();
             shell(1, "limit remove digest:late");
+        }
+    }
+
+    @Test
+    void aBacklogThatExhaustsTheMemoryDoesNotKeepTheSessionOfAHungClient() throws Exception {
+        try (LocalEnsemble small = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                        .embedded()
+                        .withConfig("paddock.clientBytesMax", "1048576"));
+                OfficialClient observer = OfficialClient.connect(small.connectString(), TIMEOUT_MS)) {
+            new EmbeddedShell(small.connectString(), "").run("-c", "limit slow digest:late --rate 5");
+            try (RawClient hung = logIn(small.server(1), "late", 12_000)) {
+                hung.call(Requests.create(1, "/hung", "", 1), soon());
+                CountDownLatch gone = deletionOf("/hung", observer);
+
+                try {
+                    hung.send(IntStream.range(2, 6000)
+                            .mapToObj(xid -> Requests.exists(xid, "/" + "p".repeat(200)))
+                            .toList());
+                } catch (SocketException closed) {
+                    // The server may close the connection before the last request is sent.
+                }
+
+                assertThat(gone.await(1, TimeUnit.MINUTES)).isTrue();
+            }
         }
     }
 
