@@ -113,6 +113,19 @@ public final class ConsoleUser implements AutoCloseable {
         browser.awaitResult("""
                 document.querySelector('[name=prunes]').checked = arguments[0];
                 return !document.querySelector('.CodeMirror').CodeMirror.isClean() || null""", prunes);
+        return shownPlan();
+    }
+
+    /** Like {@link #plan}, for the restore of a subtree. */
+    String planRestore(String path, String moment) throws InterruptedException {
+        show(path);
+        press(".past button", "1 hour");
+        press(".past .plain button", "Restore to before");
+        set("at", moment);
+        return shownPlan();
+    }
+
+    private String shownPlan() throws InterruptedException {
         press("dialog button", "Show the plan");
         return browser.awaitResult("""
                 const signs = {Create: '+', Change: '~', Delete: '-'};

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -63,7 +64,9 @@ final class SharedPlansTest {
     @BeforeAll
     static void start() throws Exception {
         int port = FreePorts.next();
-        ensemble = LocalEnsemble.start(ConsoleUser.settings(port).withConfig("extendedTypesEnabled", "true"));
+        ensemble = LocalEnsemble.start(ConsoleUser.settings(port)
+                .withConfig("extendedTypesEnabled", "true")
+                .withConfig("paddock.operators", "ip:127.0.0.1"));
         client = OfficialClient.connect(ensemble.connectString(), 30_000);
         client.zookeeper().addAuthInfo("digest", AwkwardTrees.LOGIN.getBytes(StandardCharsets.UTF_8));
         shell = new EmbeddedShell(ensemble.connectString(), AwkwardTrees.LOGIN);
@@ -127,6 +130,35 @@ final class SharedPlansTest {
                             AwkwardTrees.read(client.zookeeper(), ofShell + root)))
                     .isEmpty();
         }
+    }
+
+    /** Each case has a name, the earlier tree, the later changes, whether it is rejected, and a part of both messages. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            again | create /job old | delete /job; create /job new | true | taken the name
+            item | create -p /job-0000000000/a | rm -r /job-0000000000; create /job-0000000000 | true | taken the name
+            opened | create /db old auth::cdrwa | set /db new; setAcl /db world:anyone:cdrwa | true | could read the protected data
+            closed | create /db old | set /db new; setAcl /db auth::cdrwa | false | changed ACL
+            reader | create /db old auth::cdrwa | set /db new; setAcl /db auth::cdrwa,ip:10.0.0.1:r | false | ip:10.0.0.1 can read
+            below | create -p /a/db old | delete /a/db; setAcl /a auth::cdrwa | false | verybody can read
+            leaked | create /db x auth::cdrwa,digest:b:b2xk:r | delete /db; create /c x auth::cdrwa,digest:b:bmV3:r | true | do not accept
+            doubt | create /db x auth::cdrwa,digest:b:b2xk:r | delete /db | false | return with the earlier password
+            """)
+    void bothGuardARestoreAlike(String name, String tree, String changes, boolean isRejected, String message)
+            throws Exception {
+        String root = "/restore-" + name;
+        plant(List.of(root), tree);
+        String moment = "0x"
+                + Long.toHexString(client.zookeeper().setData("/", null, -1).getMzxid());
+        shell.run("-c", changes.replace(" /", " " + root + "/"));
+
+        String printed =
+                shell.run(status -> status == (isRejected ? 1 : 2), "restore", root, "--dry-run", "--at", moment);
+        String shown = console.planRestore(root, moment);
+
+        assertThat(printed).contains(message);
+        assertThat(isRejected ? shown : console.warnings()).contains(message);
+        assertThat(steps(shown)).as(shown).hasSameSizeAs(steps(printed));
     }
 
     @Test
