@@ -219,6 +219,16 @@ final class WebConsoleTest {
     }
 
     @Test
+    void theSecretInTheDataDirectoryMakesASuperUser() throws Exception {
+        String file = Files.readString(ensemble.server(1).dataFolder().resolve("operator-secret"));
+
+        logIn("operator-secret", file.substring(file.lastIndexOf(':') + 1).strip(), "Super user");
+
+        browser.go("#/ensemble");
+        browser.find(".backups button", "Save a backup");
+    }
+
+    @Test
     void aChangeOfAnotherClientIsNotOverwritten() throws Exception {
         create("/contested", "one");
         logIn();

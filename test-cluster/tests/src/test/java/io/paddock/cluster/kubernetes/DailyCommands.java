@@ -80,6 +80,8 @@ final class DailyCommands {
     }
 
     private void useShell() throws IOException, InterruptedException {
+        assertThat(exec("paddock-shell --operator get /zookeeper/paddock/rights"))
+                .contains("operator=true");
         String shell = "paddock-shell";
         if (values.path("operators").has("superUser")) {
             assertThat(exec("paddock-shell get /zookeeper/paddock/rights")).contains("operator=false");

@@ -59,6 +59,8 @@ final class PackageTest {
         try {
             assertThat(run("bin/shell.sh", "-s", "127.0.0.1:" + port, "create", "/a", "1"))
                     .contains("Created /a");
+            assertThat(run("bin/paddock", "shell", "-s", "127.0.0.1:" + port, "--operator", "whoami"))
+                    .contains("super");
         } finally {
             assertThat(run("bin/stop-server.sh", config.toString())).contains("Stopped process");
         }
