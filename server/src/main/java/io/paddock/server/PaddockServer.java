@@ -284,6 +284,7 @@ public final class PaddockServer implements AutoCloseable {
                 replicated.configNode(),
                 data,
                 services.backups(),
+                services::isPurging,
                 replicated.changes());
         if (!config.ensemble().isStandalone()) {
             gate.obey(replication.leases());

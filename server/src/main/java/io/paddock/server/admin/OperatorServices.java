@@ -200,6 +200,11 @@ public final class OperatorServices implements AutoCloseable {
         return rights.describe();
     }
 
+    /** Returns whether this server has yet to complete a purge. */
+    public boolean isPurging() {
+        return disks.purge().isDue();
+    }
+
     /** Returns the backups of this server. */
     public Backups backups() {
         return backups;

@@ -55,6 +55,7 @@ final class ServerCheck {
         ServerCheck check = new ServerCheck(server);
         check.membership(othersServe);
         check.disk();
+        check.past();
         check.backups();
         check.certificate(now);
         check.clients();
@@ -135,7 +136,14 @@ final class ServerCheck {
         }
     }
 
-    private void backups() {
+    private void past() {
+        if (stats.get(Stat.PURGE_PENDING).orElse(0) != 0) {
+            add(
+                    Severity.NOTICE,
+                    "purge-pending",
+                    "Server " + server.id() + " has not finished a purge, and may still have deleted data.",
+                    "The shell's `purge --status` shows what it waits for.");
+        }
         if (stats.get(Stat.PAST_CUT).orElse(0) != 0) {
             add(
                     Severity.NOTICE,
@@ -143,6 +151,9 @@ final class ServerCheck {
                     "The past of server " + server.id() + " is shorter than `paddock.pastHours`.",
                     "Its log has the reason. Free disk space, or raise `paddock.pastBytesMax`.");
         }
+    }
+
+    private void backups() {
         long interval = stats.get(Stat.BACKUP_INTERVAL_SECONDS).orElse(0);
         long overdue = stats.get(Stat.BACKUP_OVERDUE_SECONDS).orElse(0);
         if (stats.get(Stat.BACKUP_FAILED).orElse(0) != 0) {

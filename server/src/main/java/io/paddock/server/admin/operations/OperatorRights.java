@@ -94,7 +94,7 @@ public final class OperatorRights {
         return byConfiguration(identities) != Rights.NONE;
     }
 
-    /** Returns whether remote clients are trusted although nobody has chosen that. */
+    /** Returns whether remote clients are trusted only because the ensemble ran 0.4.0. */
     public boolean isOpenSinceUpgrade() {
         return listed.isEmpty() && !settings.isByAcls() && hasEarlierRule.getAsBoolean();
     }

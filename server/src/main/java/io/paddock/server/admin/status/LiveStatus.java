@@ -58,6 +58,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
@@ -78,6 +79,7 @@ public final class LiveStatus implements ServerStatus {
     private final ConfigNode ensemble;
     private final DataDirectory data;
     private final Backups backups;
+    private final BooleanSupplier isPurging;
     private final Optional<ChangeFeed> changes;
     private final SessionDuties sessions;
     private final EnsembleTime time;
@@ -93,6 +95,7 @@ public final class LiveStatus implements ServerStatus {
             ConfigNode ensemble,
             DataDirectory data,
             Backups backups,
+            BooleanSupplier isPurging,
             Optional<ChangeFeed> changes) {
         this.sessions = replication.sessions();
         this.time = replication.time();
@@ -107,6 +110,7 @@ public final class LiveStatus implements ServerStatus {
         this.past = replication.past();
         this.data = data;
         this.backups = backups;
+        this.isPurging = isPurging;
         this.changes = changes;
     }
 
@@ -446,6 +450,7 @@ public final class LiveStatus implements ServerStatus {
         gauge.accept(Stat.BACKUP_INTERVAL_SECONDS, backups.intervalSeconds());
         gauge.accept(Stat.PAST_BYTES, past.bytes());
         gauge.accept(Stat.PAST_CUT, past.isCut() ? 1L : 0L);
+        gauge.accept(Stat.PURGE_PENDING, isPurging.getAsBoolean() ? 1L : 0L);
         gauge.accept(
                 Stat.PAST_BEGIN_TIME_SECONDS,
                 past.sinceMs().map(TimeUnit.MILLISECONDS::toSeconds).orElse(-1L));

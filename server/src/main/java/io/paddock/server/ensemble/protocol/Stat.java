@@ -69,6 +69,8 @@ public enum Stat {
     PAST_BEGIN_TIME_SECONDS("", "past_begin_time_seconds"),
     /** 1 while the past is shorter than promised. */
     PAST_CUT("condition.past_cut", ""),
+    /** 1 until the server has completed the last purge. */
+    PURGE_PENDING("condition.purge_pending", ""),
     CHANGE_FEED_BYTES("", "change_feed_bytes"),
     CHANGE_FEED_OLDEST_ZXID("", "change_feed_oldest_zxid"),
     CHANGE_FEED_READERS("", "change_feed_readers"),

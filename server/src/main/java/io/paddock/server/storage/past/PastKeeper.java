@@ -33,6 +33,8 @@ public final class PastKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PastKeeper.class);
 
     private static final String GAP = "its log does not continue the earlier part";
+    private static final String OVERDUE =
+            "the rest is older than paddock.pastHours: the server was down, or its clock has jumped ahead";
 
     private final PastFiles files;
     private final PastSettings settings;
@@ -48,7 +50,7 @@ public final class PastKeeper implements AutoCloseable {
     private volatile long cutMs;
 
     @GuardedBy("this")
-    private long nextWarningMs;
+    private long warnedMs = -1;
 
     /** The time from which the oldest base is not needed. */
     private volatile long expiryMs = Long.MAX_VALUE;
@@ -114,7 +116,7 @@ public final class PastKeeper implements AutoCloseable {
         firstWriteMs = Math.min(firstWriteMs, timeMs);
     }
 
-    /** Returns whether the past lacks a part that it had, and that nobody has asked to delete. Does not wait. */
+    /** Returns whether the past is shorter than configured, other than by a purge. Does not wait. */
     public boolean isCut() {
         return cutMs != 0 && cutMs > horizonMs();
     }
@@ -187,8 +189,8 @@ public final class PastKeeper implements AutoCloseable {
     /** A busy server is at its limit all the time, so this logs once an hour. */
     private synchronized void warnOfCut(long timeMs, String reason) {
         cutMs = timeMs;
-        if (nowMs.getAsLong() >= nextWarningMs) {
-            nextWarningMs = nowMs.getAsLong() + settings.hourMs();
+        if (warnedMs < 0 || Math.abs(nowMs.getAsLong() - warnedMs) >= settings.hourMs()) {
+            warnedMs = nowMs.getAsLong();
             LOG.warn("the past of this server now reaches back only to {}, because {}", Moment.ofTime(timeMs), reason);
         }
     }
@@ -255,6 +257,9 @@ public final class PastKeeper implements AutoCloseable {
         }
         beginAt(kept.get(0), GAP);
         beginAt(kept.get(first), "it exceeds paddock.pastBytesMax");
+        if (kept.get(first).zxid() > kept.get(0).zxid() && kept.get(first).timeMs() < horizonMs - settings.stepMs()) {
+            warnOfCut(kept.get(first).timeMs(), OVERDUE);
+        }
         bytes = total;
         files.deleteBefore(kept.get(first));
         expiryMs = first + 1 < kept.size() ? kept.get(first + 1).timeMs() + settings.spanMs() : Long.MAX_VALUE;

@@ -81,6 +81,27 @@ final class PastKeeperTest {
         assertThat(keeper.isCut()).isFalse();
     }
 
+    @ParameterizedTest(name = "restarts: {0}")
+    @ValueSource(booleans = {false, true})
+    void aClockThatJumpsAheadShortensThePastOnlyWithAWarning(boolean restarts) throws IOException {
+        start(ROOMY);
+        snapshots(2);
+        nowMs += 1000 * HOUR_MS;
+
+        try (LogRecorder log = LogRecorder.of(PastKeeper.class)) {
+            if (restarts) {
+                start(ROOMY);
+                keeper.logChanged();
+            }
+            keeper.expire();
+
+            assertThat(log.texts()).singleElement().asString().contains("its clock has jumped ahead");
+        }
+        assertThat(keeper.isCut()).isFalse();
+        nowMs -= 1000 * HOUR_MS;
+        assertThat(keeper.isCut()).isTrue();
+    }
+
     @Test
     void theLimitCountsNoTableThatTheNewestCheckpointShares() throws IOException {
         start(new PastSettings(24, 2500));

@@ -122,6 +122,20 @@ final class RetentionTest {
         }
     }
 
+    @Test
+    void healthReportsAPurgeThatWaitsForABackup() throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(single("1"))) {
+            ServerProcess server = ensemble.server(1);
+            String health = "get /zookeeper/paddock/health";
+            String end = run(server, "create /db x; get /zookeeper/paddock/snapshot; set /zookeeper/paddock/purge all")
+                    .replaceFirst("(?s).*?\\bid=(\\d+).*", "/zookeeper/paddock/snapshot/$1/end");
+
+            soon().await("the notice", () -> run(server, health).contains("\tpurge-pending\t"));
+            EmbeddedShell.outputOf(server.connectString(), "--operator", "get", end);
+            soon().await("its end", () -> !run(server, health).contains("\tpurge-pending\t"));
+        }
+    }
+
     private static void awaitPurge(ServerProcess server) throws InterruptedException {
         soon().await(
                         "the purge of all servers",
@@ -170,6 +184,7 @@ final class RetentionTest {
 
             assertThat(EmbeddedShell.outputOf(server.connectString(), "get", "/db", "--at", zxid))
                     .contains("reaches back only to");
+            assertThat(server.log()).content().contains("the server was down");
             soon().await(
                             "the end of the value",
                             () -> DiskSearch.find(server.dataFolder(), value).isEmpty());
