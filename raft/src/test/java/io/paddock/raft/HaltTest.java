@@ -124,6 +124,8 @@ class HaltTest {
             assertRefused(only, oldest, Arrays.copyOf(sound, sound.length / 2));
             Files.write(oldest, sound);
             Path term = oldest.resolveSibling("raft-meta");
+            String vote = Files.readString(term);
+            assertRefused(only, term, vote.replace("votedFor=1", "votedFor=3").getBytes(StandardCharsets.UTF_8));
             for (String damaged : List.of("", "term=1x\nvotedFor=1\n", "term=1\nvotedFos=1\n")) {
                 assertRefused(only, term, damaged.getBytes(StandardCharsets.UTF_8));
             }

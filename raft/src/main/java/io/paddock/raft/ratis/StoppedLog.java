@@ -15,14 +15,12 @@ import io.paddock.raft.SnapshotFiles;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
 import io.paddock.ratis.proto.RaftProtos.RaftConfigurationProto;
 import io.paddock.ratis.server.protocol.TermIndex;
+import io.paddock.ratis.server.storage.VoteFile;
 import java.io.IOException;
-import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -140,8 +138,8 @@ public final class StoppedLog {
             DurableFiles.forceDirectory(
                     settings.storageDirectory().toAbsolutePath().getParent());
         }
-        String vote = "term=" + term + "\nvotedFor=" + settings.serverId() + "\n";
-        DurableFiles.replace(directory.resolve(TERM_FILE), vote.getBytes(StandardCharsets.UTF_8));
+        DurableFiles.replace(
+                directory.resolve(TERM_FILE), VoteFile.encode(term, Integer.toString(settings.serverId())));
     }
 
     /** Returns the newest term that the server has seen, or 0. */
@@ -150,17 +148,11 @@ public final class StoppedLog {
         if (!DurableFiles.exists(file)) {
             return 0;
         }
-        Properties stored = new Properties();
         try {
-            stored.load(new StringReader(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
-            String term = stored.getProperty("term", "");
-            if (stored.containsKey("votedFor")) {
-                return Long.parseLong(term.strip());
-            }
+            return VoteFile.termIn(Files.readAllBytes(file));
         } catch (IllegalArgumentException unreadable) {
             throw new DamagedLogException(file + " is damaged: " + unreadable.getMessage());
         }
-        throw new DamagedLogException(file + " is damaged: it lacks the vote");
     }
 
     /**
