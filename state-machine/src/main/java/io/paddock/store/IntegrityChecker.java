@@ -41,17 +41,34 @@ final class IntegrityChecker {
                 .toList();
     }
 
-    /** Reads the file itself, because the database would answer from its cache. */
+    /** Reads the device if the file system allows that: the database and the kernel would answer from their caches. */
     private void checkTable(Path file) {
-        try (RocksOptions options = RocksOptions.forLooking();
-                SstFileReader reader = new SstFileReader(options.options())) {
-            reader.open(file.toString());
-            reader.verifyChecksum();
+        try {
+            if (!verify(file, true)) {
+                verify(file, false);
+            }
         } catch (RocksDBException e) {
             // A compaction may have replaced the file.
             if (tables().contains(file)) {
                 throw new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
             }
+        }
+    }
+
+    /** Returns false if the file cannot be opened for direct reads. RocksDB has no code for that error. */
+    private static boolean verify(Path file, boolean isDirect) throws RocksDBException {
+        try (RocksOptions options = RocksOptions.forLooking();
+                SstFileReader reader = new SstFileReader(options.options().setUseDirectReads(isDirect))) {
+            try {
+                reader.open(file.toString());
+            } catch (RocksDBException failed) {
+                if (isDirect && StoreCheck.damageIn(failed).isEmpty()) {
+                    return false;
+                }
+                throw failed;
+            }
+            reader.verifyChecksum();
+            return true;
         }
     }
 
