@@ -178,7 +178,7 @@ public final class Purge {
             marks.send();
             return "another server or a check is reading its snapshot";
         }
-        past.forget();
+        past.forget(number <= completed);
         DurableFiles.forceDirectory(past.files().log().live());
         DurableFiles.forceDirectory(data.store(storeNumber));
         DurableFiles.replace(data.purged(), (number + "\n").getBytes(ISO_8859_1));

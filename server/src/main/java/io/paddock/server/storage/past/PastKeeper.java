@@ -167,15 +167,19 @@ public final class PastKeeper implements AutoCloseable {
         });
     }
 
-    /** Deletes everything that Raft does not keep, for a purge. */
-    public synchronized void forget() throws IOException {
+    /**
+     * Deletes everything that Raft does not keep, for a purge.
+     *
+     * @param isRepeated whether this server had completed that purge, so that it does not explain a short past
+     */
+    public synchronized void forget(boolean isRepeated) throws IOException {
         if (isClosed) {
             throw new IOException("the server is stopping");
         }
         PastFiles.delete(files.data());
         DurableFiles.forceDirectory(files.data().logRoot());
         oldest = Optional.empty();
-        cutMs = 0;
+        cutMs = isRepeated ? nowMs.getAsLong() : 0;
         update(this::closeGap);
     }
 

@@ -117,6 +117,9 @@ final class RetentionTest {
             EmbeddedShell.outputOf(leader.connectString(), "--operator", "get", backup);
             awaitPurge(leader);
 
+            soon().await(
+                            "the notice",
+                            () -> run(lagging, "get /zookeeper/paddock/health").contains("\tpast-short\t"));
             lagging.stop();
             assertThat(DiskSearch.find(lagging.dataFolder(), value)).isEmpty();
         }
