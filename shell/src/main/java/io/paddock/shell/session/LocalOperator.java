@@ -64,6 +64,9 @@ public final class LocalOperator {
                             failure("the server is older than 0.5.0, or runs on another machine or in a container"));
         } catch (KeeperException.NoNodeException unknown) {
             throw failure("this needs Paddock 0.5.0 or later");
+        } catch (KeeperException.ConnectionLossException lost) {
+            throw ShellFailure.noConnection("Cannot use --operator: the connection was lost. If a limit blocks this"
+                    + " address, use --auth @DATADIR/" + OperatorSecret.NAME);
         } catch (KeeperException rejected) {
             throw failure("the server does not name its data directory (" + rejected.code() + "); use --auth @DATADIR/"
                     + OperatorSecret.NAME);

@@ -97,7 +97,7 @@ final class LeaderLink {
     /** Sends a message in order. Returns false if there is no connection. Thread-safe. */
     boolean send(PeerMessage message) {
         Channel channel = up;
-        if (channel == null) {
+        if (channel == null || !channel.isActive()) {
             return false;
         }
         if (!channel.isWritable()) {
