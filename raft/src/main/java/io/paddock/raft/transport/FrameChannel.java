@@ -14,9 +14,19 @@ import java.io.InputStream;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Sends and receives frames on a socket. Sending is thread-safe, receiving is not. */
+/**
+ * Sends and receives frames on a socket. Sending is thread-safe, receiving is not.
+ *
+ * <p>A <i>checksum frame</i> precedes each frame, with its length and its CRC. Earlier releases ignore it.
+ */
 final class FrameChannel implements Closeable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(FrameChannel.class);
+
+    private static final int CHECKSUM_BODY_BYTES = 2 * Integer.BYTES;
 
     private static final int BUFFER_BYTES = 64 * 1024;
     /** The first byte of TLS. A frame that starts with it would have more than 350 MiB. */
@@ -41,6 +51,17 @@ final class FrameChannel implements Closeable {
     /** Passes what exceeds its buffer to the socket without a copy. */
     @GuardedBy("sending")
     private final CodedOutputStream out;
+
+    @GuardedBy("sending")
+    private final FrameChecksum sent = new FrameChecksum();
+
+    private final FrameChecksum received = new FrameChecksum();
+
+    /** Set by the first checksum frame. */
+    private boolean requiresChecksums;
+
+    /** An earlier release gets none once it has sent a frame, because 0.4.0 would take one in a reply for a receipt. */
+    private volatile boolean sendsChecksums = true;
 
     /** The longest body that may be allocated before it has arrived. A stranger must send as much to raise it. */
     private int provenBytes = BUFFER_BYTES;
@@ -67,7 +88,11 @@ final class FrameChannel implements Closeable {
     void send(Frame.Kind kind, long callId, long clusterId, MessageLite message) throws IOException {
         byte[] field = clusterId < 0 ? new byte[0] : ClusterIdField.of(clusterId);
         synchronized (sending) {
-            begin(kind, callId, field.length + message.getSerializedSize());
+            begin(
+                    kind,
+                    callId,
+                    field.length + message.getSerializedSize(),
+                    sent.of(kind.code(), callId, field, message));
             out.writeRawBytes(field);
             message.writeTo(out);
             out.flush();
@@ -78,7 +103,7 @@ final class FrameChannel implements Closeable {
     /** Sends an encoded body. Blocks until the network accepts it. */
     void send(Frame.Kind kind, long callId, byte[] body) throws IOException {
         synchronized (sending) {
-            begin(kind, callId, body.length);
+            begin(kind, callId, body.length, sent.of(kind.code(), callId, body));
             out.writeRawBytes(body);
             out.flush();
             checks.lazySet(NOT_SENDING);
@@ -86,8 +111,18 @@ final class FrameChannel implements Closeable {
     }
 
     @GuardedBy("sending")
-    private void begin(Frame.Kind kind, long callId, int length) throws IOException {
+    private void begin(Frame.Kind kind, long callId, int length, int checksum) throws IOException {
         checks.lazySet(0);
+        if (sendsChecksums) {
+            writeHeader(Frame.Kind.FAILED, Frame.NO_ANSWER, CHECKSUM_BODY_BYTES);
+            out.writeFixed32NoTag(Integer.reverseBytes(Frame.HEADER_BYTES + length));
+            out.writeFixed32NoTag(Integer.reverseBytes(checksum));
+        }
+        writeHeader(kind, callId, length);
+    }
+
+    @GuardedBy("sending")
+    private void writeHeader(Frame.Kind kind, long callId, int length) throws IOException {
         // These methods write little-endian.
         out.writeFixed32NoTag(Integer.reverseBytes(Frame.HEADER_BYTES + length));
         out.writeRawByte(kind.code());
@@ -164,12 +199,50 @@ final class FrameChannel implements Closeable {
 
     /** Returns the next frame, and reports each part before its last one. */
     Frame receive(Progress progress) throws IOException {
-        int length = in.readInt() - Frame.HEADER_BYTES;
+        int length = bodyLength(in.readInt());
+        Frame.Kind kind = Frame.Kind.of(in.readByte());
+        long callId = in.readLong();
+        if (kind == Frame.Kind.FAILED && callId == Frame.NO_ANSWER) {
+            requireSound(length == CHECKSUM_BODY_BYTES);
+            return receiveChecked(progress);
+        }
+        requireSound(!requiresChecksums);
+        sendsChecksums = false;
+        return new Frame(kind, callId, readBody(length, progress));
+    }
+
+    private Frame receiveChecked(Progress progress) throws IOException {
+        if (!requiresChecksums) {
+            requiresChecksums = true;
+            sendsChecksums = true;
+        }
+        int length = in.readInt();
+        int checksum = in.readInt();
+        // A wrong length could make this server wait for a long time.
+        requireSound(in.readInt() == length);
+        byte kind = in.readByte();
+        long callId = in.readLong();
+        byte[] body = readBody(bodyLength(length), progress);
+        requireSound(received.of(kind, callId, body) == checksum);
+        return new Frame(Frame.Kind.of(kind), callId, body);
+    }
+
+    private void requireSound(boolean isSound) throws IOException {
+        if (!isSound) {
+            LOG.warn("{} has sent a corrupt message: closing the connection", this);
+            throw new IOException("a frame is corrupt");
+        }
+    }
+
+    private int bodyLength(int frameLength) throws IOException {
+        int length = frameLength - Frame.HEADER_BYTES;
         if (length < 0 || length > bodyBytesMax) {
             throw new IOException("invalid frame length " + length + ": the limit is " + bodyBytesMax + " bytes");
         }
-        Frame.Kind kind = Frame.Kind.of(in.readByte());
-        long callId = in.readLong();
+        return length;
+    }
+
+    private byte[] readBody(int length, Progress progress) throws IOException {
         byte[] body = new byte[Math.min(length, provenBytes)];
         int read = 0;
         while (read < length) {
@@ -186,7 +259,7 @@ final class FrameChannel implements Closeable {
             read += more;
         }
         provenBytes = Math.max(provenBytes, length);
-        return new Frame(kind, callId, body);
+        return body;
     }
 
     /** Never blocks. Threads that send or receive fail. */

@@ -28,6 +28,7 @@ class PeerLinkTest {
     private static final int ANSWER_MS = 60_000;
     private static final int SOON_MS = 50;
     private static final int BODY_MAX = 1000;
+    private static final int CHECKSUM_FRAME_BYTES = 21;
     private static final TermIndexProto QUESTION =
             TermIndexProto.newBuilder().setTerm(3).setIndex(7).build();
 
@@ -79,6 +80,7 @@ class PeerLinkTest {
     void aRequestIsSentAsLengthKindNumberAndProtobuf() throws IOException {
         ask(Frame.Kind.VOTE, QUESTION, new Heard());
         DataInputStream in = new DataInputStream(accept().getInputStream());
+        in.skipNBytes(CHECKSUM_FRAME_BYTES);
         assertThat(in.readInt()).isEqualTo(9 + QUESTION.getSerializedSize());
         assertThat(in.readByte()).isEqualTo((byte) 2);
         assertThat(in.readLong()).isEqualTo(1);
@@ -93,7 +95,7 @@ class PeerLinkTest {
         link.sendOneWay(Frame.Kind.APPEND, QUESTION);
         Socket peer = accept();
         DataInputStream in = new DataInputStream(peer.getInputStream());
-        in.readNBytes(Integer.BYTES + Frame.HEADER_BYTES + QUESTION.getSerializedSize());
+        in.readNBytes(2 * CHECKSUM_FRAME_BYTES + Integer.BYTES + Frame.HEADER_BYTES + QUESTION.getSerializedSize());
         assertThat(in.readInt()).isEqualTo(9 + QUESTION.getSerializedSize());
         assertThat(in.readByte()).isEqualTo((byte) 1);
         assertThat(in.readLong()).isZero();
@@ -167,7 +169,7 @@ class PeerLinkTest {
         Wait.until("the loss", () -> !lost.losses.isEmpty());
         assertThat(silent.getInputStream().readAllBytes())
                 .as("the question, and then the end")
-                .hasSize(Integer.BYTES + Frame.HEADER_BYTES + QUESTION.getSerializedSize());
+                .hasSize(CHECKSUM_FRAME_BYTES + Integer.BYTES + Frame.HEADER_BYTES + QUESTION.getSerializedSize());
     }
 
     @Test

@@ -1,58 +1,180 @@
 package io.paddock.server.ensemble.peer;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageCodec;
+import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.paddock.server.ensemble.protocol.PeerCodec;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Frames on a connection: a length of four bytes, then a {@link PeerMessage}. Owned by the event loop.
+ * Frames on a connection, each with a {@link PeerMessage}; see docs/internals/formats.md. Owned by the event loop.
  *
- * <p>Until the other side has identified itself by its first message, only short frames are allowed.
+ * <p>Earlier releases cannot read frames with checksums. So the accepting side offers them, by a pong before its welcome,
+ * and the connecting side sends the first one. Until the other side has identified itself, only short frames are allowed.
  */
 final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
 
+    private static final Logger LOG = LoggerFactory.getLogger(PeerFraming.class);
+
     private static final int GREETING_BYTES_MAX = 8 * 1024;
 
-    private final int frameBytesMax;
-    private boolean greeted;
+    /** Begins a frame with a checksum. As a length, it is beyond every limit. */
+    private static final int CHECKED = 0x7fff_ffff;
 
-    PeerFraming(int frameBytesMax) {
+    private static final int LENGTH_AT = 4;
+    private static final int COMPLEMENT_AT = 8;
+    private static final int CHECKSUM_AT = 12;
+    private static final int CHECKED_HEADER_BYTES = 16;
+
+    private final int frameBytesMax;
+    private final boolean isAccepting;
+    private final AtomicBoolean knowsChecksums;
+    private final CRC32C checksum = new CRC32C();
+
+    private boolean sendsChecksums;
+    private boolean requiresChecksums;
+    private boolean hasReceived;
+    private boolean greeted;
+    private boolean isBroken;
+
+    private PeerFraming(int frameBytesMax, boolean isAccepting, AtomicBoolean knowsChecksums) {
         super(PeerMessage.class);
         this.frameBytesMax = frameBytesMax;
+        this.isAccepting = isAccepting;
+        this.knowsChecksums = knowsChecksums;
+        this.sendsChecksums = knowsChecksums.get();
+    }
+
+    static PeerFraming accepting(int frameBytesMax) {
+        return new PeerFraming(frameBytesMax, true, new AtomicBoolean());
+    }
+
+    /** @param knowsChecksums whether the other server has offered checksums; shared by all connections to it */
+    static PeerFraming connecting(int frameBytesMax, AtomicBoolean knowsChecksums) {
+        return new PeerFraming(frameBytesMax, false, knowsChecksums);
     }
 
     @Override
     protected void encode(ChannelHandlerContext context, PeerMessage message, ByteBuf out) {
         int start = out.writerIndex();
-        out.writeInt(0);
+        int body = out.writeZero(sendsChecksums ? CHECKED_HEADER_BYTES : Integer.BYTES)
+                .writerIndex();
         PeerCodec.encode(message, out);
-        int length = out.writerIndex() - start - Integer.BYTES;
+        int length = out.writerIndex() - body;
         if (length > frameBytesMax) {
             throw new TooLongFrameException(
                     "expected a message of at most " + frameBytesMax + " bytes but got " + length);
         }
-        out.setInt(start, length);
+        if (sendsChecksums) {
+            out.setInt(start, CHECKED)
+                    .setInt(start + LENGTH_AT, length)
+                    .setInt(start + COMPLEMENT_AT, ~length)
+                    .setInt(start + CHECKSUM_AT, checksumOf(out, body, length));
+        } else {
+            out.setInt(start, length);
+        }
     }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (in.readableBytes() < Integer.BYTES) {
+        // Netty decodes the rest when the connection closes, but no message may follow a lost one.
+        if (isBroken) {
+            in.skipBytes(in.readableBytes());
+        } else if (in.readableBytes() >= Integer.BYTES) {
+            isBroken = true;
+            if (in.getInt(in.readerIndex()) == CHECKED) {
+                decodeChecked(context, in, out);
+            } else {
+                decodePlain(context, in, out);
+            }
+            isBroken = false;
+        }
+    }
+
+    private void decodeChecked(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        noteFrame(context);
+        if (in.readableBytes() < CHECKED_HEADER_BYTES) {
             return;
         }
-        int length = in.getInt(in.readerIndex());
+        int start = in.readerIndex();
+        int length = in.getInt(start + LENGTH_AT);
+        requireSound(context, in.getInt(start + COMPLEMENT_AT) == ~length);
+        if (in.readableBytes() - CHECKED_HEADER_BYTES >= allowed(length)) {
+            requireSound(
+                    context, in.getInt(start + CHECKSUM_AT) == checksumOf(in, start + CHECKED_HEADER_BYTES, length));
+            sendsChecksums = true;
+            requiresChecksums = true;
+            take(in.skipBytes(CHECKED_HEADER_BYTES).readSlice(length), out);
+        }
+    }
+
+    private void decodePlain(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+        requireSound(context, !requiresChecksums);
+        int length = allowed(in.getInt(in.readerIndex()));
+        noteFrame(context);
+        if (in.readableBytes() - Integer.BYTES >= length) {
+            take(in.skipBytes(Integer.BYTES).readSlice(length), out);
+        }
+    }
+
+    private int allowed(int length) {
         int max = greeted ? frameBytesMax : GREETING_BYTES_MAX;
         if (length < 1 || length > max) {
             throw new TooLongFrameException("expected a frame of 1 to " + max + " bytes but got " + length);
         }
-        if (in.readableBytes() < Integer.BYTES + length) {
-            return;
+        return length;
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection
+    private void noteFrame(ChannelHandlerContext context) {
+        if (isAccepting && !hasReceived) {
+            ByteBuf offer = Unpooled.buffer();
+            encode(context, new PeerMessage.Pong(), offer);
+            context.writeAndFlush(offer);
         }
-        in.skipBytes(Integer.BYTES);
-        out.add(PeerCodec.decode(in.readSlice(length)));
-        greeted = true;
+        hasReceived = true;
+    }
+
+    private void take(ByteBuf body, List<Object> out) {
+        PeerMessage message = PeerCodec.decode(body);
+        if (!isAccepting && !greeted && message.kind() == PeerMessage.Kind.PONG) {
+            sendsChecksums = true;
+            knowsChecksums.set(true);
+        } else {
+            greeted = true;
+            out.add(message);
+        }
+    }
+
+    private int checksumOf(ByteBuf bytes, int index, int length) {
+        checksum.reset();
+        checksum.update(bytes.nioBuffer(index, length));
+        return (int) checksum.getValue();
+    }
+
+    private static void requireSound(ChannelHandlerContext context, boolean isSound) {
+        if (!isSound) {
+            LOG.warn(
+                    "{} has sent a corrupt message: closing the connection",
+                    context.channel().remoteAddress());
+            throw new CorruptedFrameException("a frame is corrupt");
+        }
+    }
+
+    /** A server that has returned to an earlier release closes the connection without a reply. */
+    @Override
+    public void channelInactive(ChannelHandlerContext context) throws Exception {
+        if (!hasReceived && !isBroken) {
+            knowsChecksums.set(false);
+        }
+        super.channelInactive(context);
     }
 }

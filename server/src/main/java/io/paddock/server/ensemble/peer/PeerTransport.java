@@ -27,12 +27,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -59,6 +62,7 @@ final class PeerTransport {
 
     private final IdleConnections unknown = new IdleConnections();
     private final AtomicLong partsReceived = new AtomicLong();
+    private final Map<PeerAddress, AtomicBoolean> knowsChecksums = new ConcurrentHashMap<>();
     private final TlsRefusals refusals = new TlsRefusals();
     private final ExecutorService disk;
     private final HandshakeThreads handshakes = new HandshakeThreads();
@@ -114,7 +118,7 @@ final class PeerTransport {
                         settings.tls().ifPresent(tls -> addAcceptingTls(channel, tls));
                         addIdleDetection(channel, settings.silenceMs());
                         channel.pipeline().addLast(SaslHandler.accepting(settings.proof(), handshakes));
-                        channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
+                        channel.pipeline().addLast(PeerFraming.accepting(settings.frameBytesMax()));
                         channel.pipeline().addLast(acceptingSigns());
                         channel.pipeline().addLast(unknown.tracker(sent -> false));
                         channel.pipeline().addLast(handler.get());
@@ -264,7 +268,7 @@ final class PeerTransport {
                         }
                         addIdleDetection(channel, pingMs());
                         proof.ifPresent(channel.pipeline()::addLast);
-                        channel.pipeline().addLast(new PeerFraming(settings.frameBytesMax()));
+                        channel.pipeline().addLast(framingFor(address));
                         channel.pipeline().addLast(new SignsOfLife(new PeerMessage.Ping(), pingMs(), () -> {}));
                         channel.pipeline().addLast(handler);
                     }
@@ -279,6 +283,11 @@ final class PeerTransport {
                 failed.accept(done.cause());
             }
         });
+    }
+
+    private PeerFraming framingFor(PeerAddress address) {
+        return PeerFraming.connecting(
+                settings.frameBytesMax(), knowsChecksums.computeIfAbsent(address, first -> new AtomicBoolean()));
     }
 
     /** The old address of a pod is silent, so the attempt would last until its timeout. */

@@ -34,6 +34,7 @@ class OtherVersionTest {
             out.write(ByteBufUtil.getBytes(hello));
 
             DataInputStream in = new DataInputStream(socket.getInputStream());
+            assertThat(in.readNBytes(in.readInt())).as("the offer of checksums").containsExactly(8);
             byte[] answer = new byte[in.readInt()];
             in.readFully(answer);
             PeerMessage.Refusal refusal = (PeerMessage.Refusal) PeerCodec.decode(Unpooled.wrappedBuffer(answer));

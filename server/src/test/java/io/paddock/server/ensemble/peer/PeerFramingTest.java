@@ -4,18 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.tree.Bytes;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class PeerFramingTest {
 
     private static final int FRAME_BYTES_MAX = 100_000;
+    private static final String PLAIN_PING = "0000000107";
+    private static final String CHECKED_PING = "7fffffff00000001fffffffe86b737ba07";
 
-    private final EmbeddedChannel channel = new EmbeddedChannel(new PeerFraming(FRAME_BYTES_MAX));
+    private final EmbeddedChannel channel = new EmbeddedChannel(PeerFraming.accepting(FRAME_BYTES_MAX));
 
     @Test
     void aFrameThatComesByteByByteIsOneMessage() {
@@ -51,8 +56,8 @@ class PeerFramingTest {
 
     @Test
     void aNegativeAndAZeroLengthAreRefused() {
-        for (int length : new int[] {-1, 0, Integer.MIN_VALUE, Integer.MAX_VALUE}) {
-            EmbeddedChannel fresh = new EmbeddedChannel(new PeerFraming(FRAME_BYTES_MAX));
+        for (int length : new int[] {-1, 0, Integer.MIN_VALUE, Integer.MAX_VALUE - 1}) {
+            EmbeddedChannel fresh = new EmbeddedChannel(PeerFraming.accepting(FRAME_BYTES_MAX));
             ByteBuf head = Unpooled.buffer().writeInt(length);
 
             assertThatThrownBy(() -> fresh.writeInbound(head)).hasMessageContaining(String.valueOf(length));
@@ -66,8 +71,50 @@ class PeerFramingTest {
         assertThatThrownBy(() -> channel.writeOutbound(batch)).hasMessageContaining("at most " + FRAME_BYTES_MAX);
     }
 
+    @Test
+    void bothSidesUseChecksumsAfterTheOfferAndUntilAConnectionGetsNoReply() {
+        AtomicBoolean knowsChecksums = new AtomicBoolean();
+        EmbeddedChannel first = connecting(knowsChecksums);
+
+        channel.writeInbound(ping(first, PLAIN_PING));
+        assertThat(first.writeInbound(channel.<ByteBuf>readOutbound())).isFalse();
+        first.writeInbound(ping(channel, PLAIN_PING));
+        channel.writeInbound(ping(first, CHECKED_PING));
+        first.writeInbound(ping(channel, CHECKED_PING));
+
+        EmbeddedChannel unanswered = connecting(knowsChecksums);
+        ping(unanswered, CHECKED_PING).release();
+        unanswered.finishAndReleaseAll();
+        ping(connecting(knowsChecksums), PLAIN_PING).release();
+    }
+
+    @Test
+    void noMessageIsTakenFromAFlippedBitOn() {
+        for (int bit = 0; bit < CHECKED_PING.length() / 2 * Byte.SIZE; bit++) {
+            byte[] bytes = ByteBufUtil.decodeHexDump(CHECKED_PING.repeat(2));
+            bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
+            EmbeddedChannel reader = new EmbeddedChannel(PeerFraming.accepting(FRAME_BYTES_MAX));
+
+            assertThatThrownBy(() -> reader.writeInbound(Unpooled.wrappedBuffer(bytes)))
+                    .isInstanceOf(DecoderException.class);
+            reader.finish();
+            assertThat(reader.inboundMessages()).isEmpty();
+        }
+    }
+
+    private static EmbeddedChannel connecting(AtomicBoolean knowsChecksums) {
+        return new EmbeddedChannel(PeerFraming.connecting(FRAME_BYTES_MAX, knowsChecksums));
+    }
+
+    private static ByteBuf ping(EmbeddedChannel sender, String expected) {
+        sender.writeOutbound(new PeerMessage.Ping());
+        ByteBuf sent = sender.readOutbound();
+        assertThat(ByteBufUtil.hexDump(sent)).isEqualTo(expected);
+        return sent;
+    }
+
     private static ByteBuf framed(PeerMessage message) {
-        EmbeddedChannel writer = new EmbeddedChannel(new PeerFraming(FRAME_BYTES_MAX));
+        EmbeddedChannel writer = new EmbeddedChannel(PeerFraming.accepting(FRAME_BYTES_MAX));
         writer.writeOutbound(message);
         return writer.readOutbound();
     }

@@ -37,6 +37,29 @@ final class Flow {
     @GuardedBy("this")
     private long limitedBytes;
 
+    /** The port whose next piece of at least {@link #corruptedBytesMin} gets a wrong bit, or 0. */
+    @GuardedBy("this")
+    private int corruptedPort;
+
+    @GuardedBy("this")
+    private int corruptedBytesMin;
+
+    synchronized void corruptOnce(int port, int bytesMin) {
+        corruptedPort = port;
+        corruptedBytesMin = bytesMin;
+    }
+
+    synchronized boolean hasCorrupted() {
+        return corruptedPort == 0;
+    }
+
+    synchronized void corruptIfDue(int port, byte[] piece, int length) {
+        if (port == corruptedPort && length >= corruptedBytesMin) {
+            piece[random.nextInt(length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
+            corruptedPort = 0;
+        }
+    }
+
     synchronized long limitedBytes() {
         return limitedBytes;
     }

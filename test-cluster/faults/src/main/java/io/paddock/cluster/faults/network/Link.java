@@ -207,6 +207,7 @@ final class Link {
                 flow.awaitBandwidth(length);
                 flow.awaitPassage();
                 gate.awaitPassage();
+                flow.corruptIfDue(port(), chunk, length);
                 out.write(chunk, 0, length);
             }
             flow.awaitPassage();

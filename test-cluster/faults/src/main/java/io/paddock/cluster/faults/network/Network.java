@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -253,6 +254,16 @@ public final class Network implements AutoCloseable {
     /** Returns how many bytes this way has carried while it had a limit. */
     public long limitedBytes(Way way) {
         return flow(way).limitedBytes();
+    }
+
+    /**
+     * Flips a bit in the next piece of data that has at least {@code bytesMin} bytes, on a connection to this port of either
+     * server. Returns a test of whether that has happened.
+     */
+    public BooleanSupplier corruptOnce(Way way, int port, int bytesMin) {
+        Flow flow = flow(way);
+        flow.corruptOnce(port, bytesMin);
+        return flow::hasCorrupted;
     }
 
     /** Loses {@code percent} more of the packets on these ways; a negative number takes an earlier loss back. */

@@ -13,9 +13,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Real servers whose link carries 1 Mbit/s. */
+/** Real servers whose link carries 1 Mbit/s, or changes bytes. */
 @Timeout(300)
 final class SlowLinkTest {
     private static final int BYTES_PER_SECOND = 125_000;
@@ -134,6 +138,54 @@ final class SlowLinkTest {
 
         added.awaitServing(Deadline.in(TIMEOUT));
         awaitEqual();
+    }
+
+    @Test
+    void noServerStoresAValueThatTheLinkHasChanged() throws Exception {
+        ServerProcess leader = start(SETTINGS.withSteadyLeader(), IDS);
+        ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
+        Way up = new Way(follower.id(), leader.id());
+        Way down = new Way(leader.id(), follower.id());
+        int peerPort = ensemble.peerPorts(leader.id()).get(1);
+        int raftPort = ensemble.peerPorts(follower.id()).get(0);
+        byte[] data = new byte[20_000];
+        random.nextBytes(data);
+        List<String> acknowledged = new ArrayList<>();
+
+        try (OfficialClient client = OfficialClient.connect(follower.connectString(), SESSION_MS)) {
+            acknowledged.addAll(writeUntil(network.corruptOnce(up, peerPort, data.length / 2), client, data));
+            acknowledged.addAll(writeUntil(network.corruptOnce(down, raftPort, data.length / 2), client, data));
+            acknowledged.addAll(writeUntil(network.corruptOnce(up, raftPort, 1), client, data));
+            acknowledged.addAll(writeUntil(network.corruptOnce(down, peerPort, 1), client, data));
+        }
+
+        awaitEqual();
+        try (OfficialClient reader = OfficialClient.connect(ensemble.connectString(), SESSION_MS)) {
+            for (String path : acknowledged) {
+                assertThat(Arrays.mismatch(reader.zookeeper().getData(path, false, null), data))
+                        .as("the wrong byte of " + path)
+                        .isNegative();
+            }
+        }
+        assertThat(List.of(leader, follower))
+                .allSatisfy(server -> assertThat(server.log()).content().contains("has sent a corrupt message"));
+    }
+
+    /** Returns the acknowledged paths. The last write begins after the condition has become true. */
+    private static List<String> writeUntil(BooleanSupplier isOver, OfficialClient client, byte[] data)
+            throws Exception {
+        List<String> paths = new ArrayList<>();
+        boolean isLast = false;
+        while (!isLast) {
+            isLast = isOver.getAsBoolean();
+            try {
+                paths.add(client.zookeeper()
+                        .create("/n", data, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
+            } catch (KeeperException.ConnectionLossException unknown) {
+                isLast = false;
+            }
+        }
+        return paths;
     }
 
     /** Starts an ensemble of these servers, and returns its leader. */
