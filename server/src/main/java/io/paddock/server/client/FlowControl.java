@@ -103,7 +103,8 @@ final class FlowControl {
         boolean isHeldBack = memory.isAwaited()
                 || (!readsAhead && (isPaused || (gate.budget().isCrowded() && frames.hasFrame())));
         boolean mayRead = !isHeldBack && (readsAhead || memory.isHeld() || frames.bytes() < UNREAD_BYTES_MAX);
-        pipeline.setReadingPaused(isHeldBack);
+        // The backlog of a limited client has arrived already, so a wait for memory hides no sign of life.
+        pipeline.setReadingPaused(isHeldBack && !isLimited);
         if (mayRead != isReading) {
             isReading = mayRead;
             channel.config().setAutoRead(mayRead);

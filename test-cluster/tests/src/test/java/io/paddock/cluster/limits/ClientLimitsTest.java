@@ -198,6 +198,23 @@ final class ClientLimitsTest {
     }
 
     @Test
+    void largeRequestsThatWaitForMemoryAreNoSignsOfLife() throws Exception {
+        shell(1, "limit slow digest:bulky --rate 1");
+        awaitLimits(true);
+        try (OfficialClient observer = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS);
+                RawClient hung = logIn(2, "bulky", 20_000)) {
+            hung.call(Requests.create(1, "/bulky", "", 1), soon());
+            CountDownLatch gone = deletionOf("/bulky", observer);
+
+            hung.send(IntStream.range(2, 400)
+                    .mapToObj(xid -> Requests.setData(xid, "/absent", "v".repeat(40_000)))
+                    .toList());
+
+            assertThat(gone.await(1, TimeUnit.MINUTES)).isTrue();
+        }
+    }
+
+    @Test
     void aBacklogThatExhaustsTheMemoryDoesNotKeepTheSessionOfAHungClient() throws Exception {
         try (LocalEnsemble small = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
                         .embedded()
