@@ -34,10 +34,10 @@ public record Lock(String path, List<LockQueue.Place> places, List<String> other
 
     /** Returns the znodes whose children {@link #at} needs, in addition to those of {@code path}. They need not exist. */
     public static List<String> relatives(String path) {
-        List<String> all =
-                new ArrayList<>(List.of(path + KAZOO_QUEUE, below(path, CURATOR_QUEUE), below(path, CURATOR_LEASES)));
-        if (path.endsWith(KAZOO_QUEUE) && !path.endsWith("/" + KAZOO_QUEUE)) {
-            all.add(path.substring(0, path.length() - KAZOO_QUEUE.length()));
+        List<String> all = new ArrayList<>(kazooQueues(path));
+        all.addAll(List.of(below(path, CURATOR_QUEUE), below(path, CURATOR_LEASES)));
+        if (path.endsWith(KAZOO_QUEUE)) {
+            all.add(kazooSemaphore(path));
         } else if (path.endsWith(CURATOR_QUEUE) || path.endsWith(CURATOR_LEASES)) {
             all.add(below(parent(path), path.endsWith(CURATOR_QUEUE) ? CURATOR_LEASES : CURATOR_QUEUE));
         }
@@ -53,8 +53,12 @@ public record Lock(String path, List<LockQueue.Place> places, List<String> other
             String part, Map<String, List<String>> children, Function<String, Optional<Creation>> creations) {
         String path = whole(part, children);
         List<LockQueue.Place> places = new ArrayList<>(queue(path, children));
-        if (children.containsKey(path + KAZOO_QUEUE)) {
-            places.addAll(semaphore(named(KAZOO_LEASE, path, children), queue(path + KAZOO_QUEUE, children)));
+        if (kazooQueues(path).stream().anyMatch(children::containsKey)) {
+            places.addAll(semaphore(
+                    named(KAZOO_LEASE, path, children),
+                    kazooQueues(path).stream()
+                            .flatMap(inner -> queue(inner, children).stream())
+                            .toList()));
         }
         List<String> leases = new ArrayList<>(named(CURATOR_LEASE, below(path, CURATOR_LEASES), children));
         if (!leases.isEmpty()) {
@@ -82,9 +86,22 @@ public record Lock(String path, List<LockQueue.Place> places, List<String> other
                         .toList());
     }
 
+    /** kazoo appends to the path as the application has written it, perhaps with a slash at its end. */
+    private static List<String> kazooQueues(String semaphore) {
+        return Stream.of(semaphore + KAZOO_QUEUE, below(semaphore, "/" + KAZOO_QUEUE))
+                .distinct()
+                .toList();
+    }
+
+    private static String kazooSemaphore(String queue) {
+        return queue.endsWith("/" + KAZOO_QUEUE)
+                ? parent(queue)
+                : queue.substring(0, queue.length() - KAZOO_QUEUE.length());
+    }
+
     private static String whole(String part, Map<String, List<String>> children) {
         if (part.endsWith(KAZOO_QUEUE)) {
-            String semaphore = part.substring(0, part.length() - KAZOO_QUEUE.length());
+            String semaphore = kazooSemaphore(part);
             return children.containsKey(semaphore) ? semaphore : part;
         }
         boolean isOfCurator = (part.endsWith(CURATOR_QUEUE) || part.endsWith(CURATOR_LEASES))

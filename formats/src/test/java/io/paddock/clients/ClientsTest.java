@@ -6,6 +6,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ClientsTest {
@@ -19,6 +21,22 @@ class ClientsTest {
                         new LockQueue.Place(names.get(1), false, true),
                         new LockQueue.Place(names.get(4), false, false),
                         new LockQueue.Place(names.get(0), false, false));
+    }
+
+    @Test
+    void kazoosSemaphoreMayHaveASlashAtItsEnd() {
+        String lease = "a".repeat(32);
+        Map<String, List<String>> children =
+                Map.of("/pool", List.of(lease, "-__lock__"), "/pool/-__lock__", List.of("b__lock__0000000001"));
+
+        assertThat(Lock.relatives("/pool")).contains("/pool/-__lock__");
+        assertThat(Lock.relatives("/pool/-__lock__")).contains("/pool");
+        for (String part : children.keySet()) {
+            assertThat(Lock.at(part, children, path -> Optional.empty()).places())
+                    .containsExactly(
+                            new LockQueue.Place("/pool/" + lease, false, true),
+                            new LockQueue.Place("/pool/-__lock__/b__lock__0000000001", false, false));
+        }
     }
 
     @Test
