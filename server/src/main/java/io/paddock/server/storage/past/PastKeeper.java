@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,7 +52,7 @@ public final class PastKeeper implements AutoCloseable {
     private volatile long cutMs;
 
     @GuardedBy("this")
-    private long warnedMs = -1;
+    private final Map<String, Long> warnedMsByReason = new HashMap<>();
 
     /** The time from which the oldest base is not needed. */
     private volatile long expiryMs = Long.MAX_VALUE;
@@ -190,11 +192,11 @@ public final class PastKeeper implements AutoCloseable {
         oldest = Optional.of(base);
     }
 
-    /** A busy server is at its limit all the time, so this logs once an hour. */
+    /** A busy server is at its limit all the time, so this logs each reason once an hour. */
     private synchronized void warnOfCut(long timeMs, String reason) {
         cutMs = timeMs;
-        if (warnedMs < 0 || Math.abs(nowMs.getAsLong() - warnedMs) >= settings.hourMs()) {
-            warnedMs = nowMs.getAsLong();
+        warnedMsByReason.values().removeIf(warnedMs -> Math.abs(nowMs.getAsLong() - warnedMs) >= settings.hourMs());
+        if (warnedMsByReason.putIfAbsent(reason, nowMs.getAsLong()) == null) {
             LOG.warn("the past of this server now reaches back only to {}, because {}", Moment.ofTime(timeMs), reason);
         }
     }
