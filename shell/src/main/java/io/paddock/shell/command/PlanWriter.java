@@ -119,10 +119,20 @@ public final class PlanWriter {
             }
             return;
         }
-        boolean isAgreed = call.has("--yes") || call.host().isConfirmed("Apply these changes?");
-        if (!isAgreed) {
+        confirm();
+        writeConfirmed(servers, scope, plan, apply);
+    }
+
+    /** Fails unless the user agrees to the plan. */
+    public void confirm() {
+        if (!call.has("--yes") && !call.host().isConfirmed("Apply these changes?")) {
             throw ShellFailure.refused("Cancelled; nothing was changed");
         }
+    }
+
+    /** The rest of {@link #write} for a plan that is not empty, after {@link #confirm}. */
+    public void writeConfirmed(String servers, Scope scope, Plan plan, Apply apply)
+            throws KeeperException, InterruptedException {
         if (isBackupWanted) {
             keepBackup(servers, scope, plan);
             isBackupWanted = false;

@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.zookeeper.client.ZKClientConfig;
@@ -39,13 +40,28 @@ public record EmbeddedShell(String servers, String digestLogin) {
 
     /** Runs a command, which must end with an expected status, and returns everything that it prints. */
     public String run(Predicate<Integer> isExpected, String... words) {
+        return run(shell -> {}, isExpected, words);
+    }
+
+    /** Runs a command that asks a question, and answers yes after {@code meanwhile} has run. */
+    public String confirmAfter(Runnable meanwhile, String... words) {
+        return run(
+                shell -> shell.asking(question -> {
+                    meanwhile.run();
+                    return true;
+                }),
+                status -> status == 0,
+                words);
+    }
+
+    private String run(Consumer<Shell> preparation, Predicate<Integer> isExpected, String... words) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
         Map<String, String> environment = Map.of(
                 "PADDOCK_SERVERS", servers, "PADDOCK_AUTH", digestLogin.isEmpty() ? "" : "digest:" + digestLogin);
-        int status = new Shell(environment, InputStream.nullInputStream(), out, out)
-                .run(words)
-                .code();
+        Shell shell = new Shell(environment, InputStream.nullInputStream(), out, out);
+        preparation.accept(shell);
+        int status = shell.run(words).code();
         String text = printed.toString(StandardCharsets.UTF_8);
         assertThat(status).as("%s: %s", List.of(words), text).matches(isExpected);
         return text;

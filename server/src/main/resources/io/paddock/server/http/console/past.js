@@ -125,7 +125,7 @@ function openRestore(path, at, done) {
   const {dialog, send, message} = openDialog({
     title: `Restore ${path}`,
     content: [choice, review],
-    submit: () => (plan ? applyPlan(plan).then(done) : prepare()),
+    submit: () => (plan ? renumbered().then(applyPlan).then(done) : prepare()),
     style: 'wide',
   });
   dialog.addEventListener('close', () => closed.abort());
@@ -141,9 +141,26 @@ function openRestore(path, at, done) {
     fill(review, plan && element('p', {}, 'As of ', element('strong', {}, plan.asOf)), plan && describePlan(plan, message));
   }
 
+  function readAt(moment) {
+    const address = `past${encoded(path)}?${new URLSearchParams({at: moment, forRestore: 'true'})}`;
+    return readPast(address, progress, closed.signal).finally(() => fill(progress));
+  }
+
+  /** A lock's container may have come and gone while the user read the plan. */
+  async function renumbered() {
+    const shown = plan;
+    if (!shown.raisesSequences || !shown.changes.some(({action}) => action === 'create')) {
+      return shown;
+    }
+    const numbers = numbersOf((await readAt(shown.zxid)).znodes);
+    const raised = change => (change.action === 'create' && numbers.get(change.path) > (shown.numbers.get(change.path) ?? 0)
+      ? {...change, after: {...change.after, nextSequence: numbers.get(change.path)}}
+      : change);
+    return {...shown, changes: shown.changes.map(raised)};
+  }
+
   async function prepare() {
-    const address = `past${encoded(path)}?${new URLSearchParams({at: withZone(input.value.trim()), forRestore: 'true'})}`;
-    const past = await readPast(address, progress, closed.signal).finally(() => fill(progress));
+    const past = await readAt(withZone(input.value.trim()));
     const next = await restoration(past, prunes.checked, acls.checked);
     if (next.changes.length === 0) {
       throw new Failure([`Nothing to do: ${path} has all that it had at zxid ${past.zxid}.`, ...next.warnings].join(' '));
@@ -151,6 +168,10 @@ function openRestore(path, at, done) {
     show(next);
     return false;
   }
+}
+
+function numbersOf(znodes) {
+  return new Map(znodes.map(({path, nextSequence}) => [path, nextSequence]));
 }
 
 function aclOf(path) {
@@ -188,5 +209,5 @@ async function restoration({path, zxid, time, znodes}, prunes, restoresAcls) {
   if (!subtree.raisesSequences && plan.changes.some(({after}) => after?.nextSequence !== undefined)) {
     warnings.push(`Stop the writers of ${path} first: until the restore has ended, they could get a sequence number that was used before.`);
   }
-  return {...plan, isRestore: true, asOf, warnings};
+  return {...plan, isRestore: true, asOf, warnings, zxid, numbers: numbersOf(znodes), raisesSequences: subtree.raisesSequences};
 }

@@ -33,6 +33,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -84,32 +86,52 @@ public final class RestoreCommand implements ShellCommand {
                 call.value("--into").map(call.session().workingPath()::resolve).orElse(source);
         ZooKeeper client = call.zooKeeper();
         List<ACL> above = aclAbove(client, root);
+        long beginNanos = System.nanoTime();
         Earlier earlier = at.isPresent() ? fromPast(call, source, at.get()) : fromBackup(call, source);
         Scope scope = ProvisionOptions.scope(call, root, Scope.NO_OWNER).withDataBytesMax(Integer.MAX_VALUE);
         Planner planner = new Planner(scope, client);
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, client, planner);
-        Plan plan = new Restoration(earlier.czxidsAt(root), options)
-                .guard(
-                        planner.restoration(
-                                ProvisionOptions.numbered(call, earlier.tree()),
-                                actual,
-                                planner.markers(client, actual)),
-                        above);
+        Markers markers = planner.markers(client, actual);
+        Function<DesiredTree, Plan> planning = tree -> new Restoration(earlier.czxidsAt(root), options)
+                .guard(planner.restoration(ProvisionOptions.numbered(call, tree), actual, markers), above);
+        Plan plan = planning.apply(earlier.tree());
         PlanWriter writer = new PlanWriter(call);
         Apply apply = writer.prepareRestore(client, scope, plan);
         ProvisionOptions.announce(call, plan);
         // After the plan, which is too long for a screen in this case.
-        int transactions = apply.transactionCount();
-        if (transactions > 1 && !ServerExtension.raisesSequences(client)) {
+        warnOfWriters(call, root, apply.transactionCount());
+        if (plan.isEmpty()) {
+            return;
+        }
+        if (call.has("--dry-run")) {
+            throw ShellFailure.silent(ExitStatus.DIFFERENT);
+        }
+        writer.confirm();
+        Map<String, Integer> used = numbersDuringQuestion(call, root, beginNanos);
+        if (!used.isEmpty()) {
+            plan = planning.apply(earlier.tree().withNumbers(root, used));
+            apply = writer.prepareRestore(client, scope, plan);
+        }
+        writer.writeConfirmed(call.session().servers(), scope, plan, apply);
+    }
+
+    private static void warnOfWriters(Invocation call, String root, int transactions)
+            throws KeeperException, InterruptedException {
+        if (transactions > 1 && !ServerExtension.raisesSequences(call.zooKeeper())) {
             call.output()
                     .remark("Warning: this takes " + transactions + " transactions. Stop the writers of " + root
                             + " first: in between, they could get a sequence number that was used before");
         }
-        if (!call.has("--dry-run")) {
-            writer.write(call.session().servers(), scope, plan, apply);
-        } else if (!plan.isEmpty()) {
-            throw ShellFailure.silent(ExitStatus.DIFFERENT);
+    }
+
+    /** A lock's container may come and go while the user reads the plan. */
+    private static Map<String, Integer> numbersDuringQuestion(Invocation call, String root, long beginNanos)
+            throws KeeperException, InterruptedException {
+        if (call.has("--yes") || call.has("--no-numbers") || !ServerExtension.raisesSequences(call.zooKeeper())) {
+            return Map.of();
         }
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beginNanos) + 1;
+        return numbersSince(call, root, new Moment(Moment.Kind.AGE, seconds), "plan");
     }
 
     private static Set<Restoration.Option> options(Invocation call) {
@@ -181,7 +203,7 @@ public final class RestoreCommand implements ShellCommand {
                 ? tree
                 : tree.withNumbers(
                         root,
-                        numbersSince(call, root, Moment.ofTime(saved.backup().timeMs() - 1)));
+                        numbersSince(call, root, Moment.ofTime(saved.backup().timeMs() - 1), "backup"));
         return new Earlier(numbered, savedRoot, saved.znodes());
     }
 
@@ -190,9 +212,9 @@ public final class RestoreCommand implements ShellCommand {
     }
 
     /** A backup is also of use where the past is not, so this only warns. */
-    private static Map<String, Integer> numbersSince(Invocation call, String root, Moment saved)
+    private static Map<String, Integer> numbersSince(Invocation call, String root, Moment saved, String event)
             throws KeeperException, InterruptedException {
-        String warning = "Warning: sequence numbers that were used after the backup may be used again (";
+        String warning = "Warning: sequence numbers that were used after the " + event + " may be used again (";
         try {
             PastSubtree later =
                     PastSubtree.read(call, call.zooKeeper(), new PastQuery(PastQuery.Kind.NUMBERS, root, saved));

@@ -162,6 +162,20 @@ final class SharedPlansTest {
     }
 
     @Test
+    void aRestoreRepeatsNoNumberThatWasUsedWhileItsPlanWasShown() throws Exception {
+        plant(List.of("/brief"), "create /lock");
+        String moment = "0x"
+                + Long.toHexString(client.zookeeper().setData("/", null, -1).getMzxid());
+        shell.run("delete", "/brief/lock");
+        console.planRestore("/brief", moment);
+        shell.run("-c", "create /brief/lock; create -s /brief/lock/n; rm -r /brief/lock");
+
+        console.apply("/brief");
+
+        assertThat(shell.run("create", "-s", "/brief/lock/n")).contains("n0000000001");
+    }
+
+    @Test
     void theShellRollsBackAnImportAndRecordsNoOwner() throws Exception {
         plant(List.of("/undone"), """
                 create /changed ""

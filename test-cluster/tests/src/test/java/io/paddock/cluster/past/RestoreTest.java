@@ -164,6 +164,19 @@ final class RestoreTest {
     }
 
     @Test
+    void aNumberThatIsUsedDuringTheQuestionIsNotRepeated() throws Exception {
+        run("create /asked");
+        String zxid = now();
+
+        operator.confirmAfter(
+                () -> run("create /asked; create -s /asked/n; rm -r /asked"),
+                "-c",
+                "delete /asked; restore /asked --no-backup --at " + zxid);
+
+        assertThat(run("create -s /asked/n")).endsWith("n0000000001\n");
+    }
+
+    @Test
     void theFirstTransactionOfARestoreAlreadyRaisesTheNumber() throws Exception {
         run("create /parts" + "; create -s /parts/n".repeat(10));
         String zxid = now();
