@@ -69,10 +69,10 @@ public final class EarlyPeerChannel implements AutoCloseable {
     private void dial(int server, PeerMessage.Purpose purpose, Conversation conversation) {
         PeerMessage.Hello hello =
                 new PeerMessage.Hello(settings.cluster(), settings.serverId(), incarnation, 0, purpose);
-        transport.connect(
+        transport.dial(
                 settings.others().get(server),
-                new Initiator(hello, server, conversation, acceptance),
-                conversation::ended);
+                attempt -> new Initiator(hello, server, attempt, acceptance),
+                conversation);
     }
 
     /** Closes the connection at any other request, so a server that runs Raft takes this one to be down. */

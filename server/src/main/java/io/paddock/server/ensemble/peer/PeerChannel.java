@@ -401,10 +401,10 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     }
 
     private void dial(StatusLinks.Target target, Conversation conversation) {
-        transport.connect(
+        transport.dial(
                 target.address(),
-                new Initiator(target.hello(), target.server(), conversation, acceptance),
-                conversation::ended);
+                attempt -> new Initiator(target.hello(), target.server(), attempt, acceptance),
+                conversation);
     }
 
     private StatusLinks.Target target(int server, PeerAddress address, PeerMessage.Purpose purpose) {

@@ -6,10 +6,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageCodec;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.ssl.SslHandler;
 import io.paddock.server.ensemble.protocol.PeerCodec;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Frames on a connection, each with a {@link PeerMessage}; see docs/internals/formats.md. Owned by the event loop.
  *
- * <p>Earlier releases cannot read frames with checksums. So the accepting side offers them, by a pong before its welcome,
- * and the connecting side sends the first one. Until the other side has identified itself, only short frames are allowed.
+ * <p>The connecting side decides whether frames have checksums, see {@link Greetings}. The accepting side shows that it
+ * knows them by a pong before all else. Until the other side has identified itself, only short frames are allowed.
  */
 final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
 
@@ -29,6 +29,8 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
     /** Begins a frame with a checksum. As a length, it is beyond every limit. */
     private static final int CHECKED = 0x7fff_ffff;
 
+    private static final int TLS_HANDSHAKE = 22;
+
     private static final int LENGTH_AT = 4;
     private static final int COMPLEMENT_AT = 8;
     private static final int CHECKSUM_AT = 12;
@@ -36,34 +38,43 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
 
     private final int frameBytesMax;
     private final boolean isAccepting;
-    private final AtomicBoolean knowsChecksums;
     private final CRC32C checksum = new CRC32C();
 
     private boolean sendsChecksums;
     private boolean requiresChecksums;
+    private boolean hasSent;
     private boolean hasReceived;
     private boolean greeted;
     private boolean isBroken;
 
-    private PeerFraming(int frameBytesMax, boolean isAccepting, AtomicBoolean knowsChecksums) {
+    private PeerFraming(int frameBytesMax, boolean isAccepting, boolean sendsChecksums) {
         super(PeerMessage.class);
         this.frameBytesMax = frameBytesMax;
         this.isAccepting = isAccepting;
-        this.knowsChecksums = knowsChecksums;
-        this.sendsChecksums = knowsChecksums.get();
+        this.sendsChecksums = sendsChecksums;
     }
 
     static PeerFraming accepting(int frameBytesMax) {
-        return new PeerFraming(frameBytesMax, true, new AtomicBoolean());
+        return new PeerFraming(frameBytesMax, true, false);
     }
 
-    /** @param knowsChecksums whether the other server has offered checksums; shared by all connections to it */
-    static PeerFraming connecting(int frameBytesMax, AtomicBoolean knowsChecksums) {
-        return new PeerFraming(frameBytesMax, false, knowsChecksums);
+    /** @param isHelloChecked if false, checksums begin once the other side has shown that it knows them */
+    static PeerFraming connecting(int frameBytesMax, boolean isHelloChecked) {
+        return new PeerFraming(frameBytesMax, false, isHelloChecked);
+    }
+
+    boolean sendsChecksums() {
+        return sendsChecksums;
+    }
+
+    /** Returns whether this side has sent a message and received nothing. */
+    boolean isUnanswered() {
+        return hasSent && !hasReceived;
     }
 
     @Override
     protected void encode(ChannelHandlerContext context, PeerMessage message, ByteBuf out) {
+        hasSent = true;
         int start = out.writerIndex();
         int body = out.writeZero(sendsChecksums ? CHECKED_HEADER_BYTES : Integer.BYTES)
                 .writerIndex();
@@ -90,6 +101,7 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
             in.skipBytes(in.readableBytes());
         } else if (in.readableBytes() >= Integer.BYTES) {
             isBroken = true;
+            noteFrame(context, in.getByte(in.readerIndex()));
             if (in.getInt(in.readerIndex()) == CHECKED) {
                 decodeChecked(context, in, out);
             } else {
@@ -100,7 +112,6 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
     }
 
     private void decodeChecked(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        noteFrame(context);
         if (in.readableBytes() < CHECKED_HEADER_BYTES) {
             return;
         }
@@ -119,7 +130,6 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
     private void decodePlain(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         requireSound(context, !requiresChecksums);
         int length = allowed(in.getInt(in.readerIndex()));
-        noteFrame(context);
         if (in.readableBytes() - Integer.BYTES >= length) {
             take(in.skipBytes(Integer.BYTES).readSlice(length), out);
         }
@@ -134,8 +144,8 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection
-    private void noteFrame(ChannelHandlerContext context) {
-        if (isAccepting && !hasReceived) {
+    private void noteFrame(ChannelHandlerContext context, byte first) {
+        if (isAccepting && !hasReceived && first != TLS_HANDSHAKE) {
             ByteBuf offer = Unpooled.buffer();
             encode(context, new PeerMessage.Pong(), offer);
             context.writeAndFlush(offer);
@@ -147,7 +157,6 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
         PeerMessage message = PeerCodec.decode(body);
         if (!isAccepting && !greeted && message.kind() == PeerMessage.Kind.PONG) {
             sendsChecksums = true;
-            knowsChecksums.set(true);
         } else {
             greeted = true;
             out.add(message);
@@ -169,12 +178,11 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
         }
     }
 
-    /** A server that has returned to an earlier release closes the connection without a reply. */
+    /** After a failed TLS handshake, no message has left this process. */
     @Override
     public void channelInactive(ChannelHandlerContext context) throws Exception {
-        if (!hasReceived && !isBroken) {
-            knowsChecksums.set(false);
-        }
+        SslHandler tls = context.pipeline().get(SslHandler.class);
+        hasSent &= tls == null || tls.handshakeFuture().isSuccess();
         super.channelInactive(context);
     }
 }

@@ -27,17 +27,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -62,7 +60,7 @@ final class PeerTransport {
 
     private final IdleConnections unknown = new IdleConnections();
     private final AtomicLong partsReceived = new AtomicLong();
-    private final Map<PeerAddress, AtomicBoolean> knowsChecksums = new ConcurrentHashMap<>();
+    private final Greetings greetings;
     private final TlsRefusals refusals = new TlsRefusals();
     private final ExecutorService disk;
     private final HandshakeThreads handshakes = new HandshakeThreads();
@@ -72,6 +70,7 @@ final class PeerTransport {
     PeerTransport(PeerSettings settings, EventLoop loop) {
         this.settings = settings;
         this.loop = loop;
+        this.greetings = new Greetings(this, settings.frameBytesMax());
         this.connections = new DefaultChannelGroup(loop, true);
         this.disk = Executors.newCachedThreadPool(new DefaultThreadFactory("peer-disk", true));
     }
@@ -192,11 +191,20 @@ final class PeerTransport {
                 .build();
     }
 
-    /** Connects to a server. Passes a failure to {@code failed}, on the event loop. */
-    void connect(PeerAddress address, ChannelHandler handler, Consumer<Throwable> failed) {
+    /** Connects to a server, and sends the initiator's hello. */
+    void dial(PeerAddress address, Function<Conversation, Initiator> initiator, Conversation conversation) {
+        greetings.begin(address, initiator, conversation);
+    }
+
+    boolean isOpen() {
+        return !closing;
+    }
+
+    /** Opens one connection. Passes a failure to {@code failed}, on the event loop. */
+    void connect(PeerAddress address, PeerFraming framing, ChannelHandler handler, Consumer<Throwable> failed) {
         Future<?> unused = settings.hosts().find(address.host()).whenComplete((found, unknown) -> {
             if (unknown == null) {
-                logInAndConnect(new InetSocketAddress(found, address.port()), address, handler, failed);
+                logInAndConnect(new InetSocketAddress(found, address.port()), address, framing, handler, failed);
             } else {
                 onLoop(() -> failed.accept(unknown instanceof CompletionException ? unknown.getCause() : unknown));
             }
@@ -229,14 +237,18 @@ final class PeerTransport {
     }
 
     private void logInAndConnect(
-            InetSocketAddress resolved, PeerAddress address, ChannelHandler handler, Consumer<Throwable> failed) {
+            InetSocketAddress resolved,
+            PeerAddress address,
+            PeerFraming framing,
+            ChannelHandler handler,
+            Consumer<Throwable> failed) {
         blocking(() -> {
             try {
                 Optional<SaslHandler> proof = settings.proof().isOffered()
                         ? Optional.of(SaslHandler.connecting(settings.proof(), address.host(), handshakes))
                         : Optional.empty();
                 // On the loop, so that a failure is reported with its cause before the handler sees the channel close.
-                onLoop(() -> connect(resolved, address, proof, handler, failed));
+                onLoop(() -> connect(resolved, address, proof, framing, handler, failed));
             } catch (IOException e) {
                 onLoop(() -> failed.accept(e));
             }
@@ -247,6 +259,7 @@ final class PeerTransport {
             InetSocketAddress resolved,
             PeerAddress address,
             Optional<SaslHandler> proof,
+            PeerFraming framing,
             ChannelHandler handler,
             Consumer<Throwable> failed) {
         ChannelFuture attempt = new Bootstrap()
@@ -268,7 +281,7 @@ final class PeerTransport {
                         }
                         addIdleDetection(channel, pingMs());
                         proof.ifPresent(channel.pipeline()::addLast);
-                        channel.pipeline().addLast(framingFor(address));
+                        channel.pipeline().addLast(framing);
                         channel.pipeline().addLast(new SignsOfLife(new PeerMessage.Ping(), pingMs(), () -> {}));
                         channel.pipeline().addLast(handler);
                     }
@@ -283,11 +296,6 @@ final class PeerTransport {
                 failed.accept(done.cause());
             }
         });
-    }
-
-    private PeerFraming framingFor(PeerAddress address) {
-        return PeerFraming.connecting(
-                settings.frameBytesMax(), knowsChecksums.computeIfAbsent(address, first -> new AtomicBoolean()));
     }
 
     /** The old address of a pod is silent, so the attempt would last until its timeout. */

@@ -35,7 +35,7 @@ public final class StatusClient implements AutoCloseable {
     /** Asks a server, whatever its cluster ID. Fails if it does not answer within some seconds. */
     public CompletableFuture<PeerStatus> status(int server, PeerAddress address) {
         PeerCall call = PeerCall.statusRequest();
-        transport.connect(address, new Initiator(hello, server, call, acceptance), call::ended);
+        transport.dial(address, attempt -> new Initiator(hello, server, attempt, acceptance), call);
         return call.answer()
                 .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .thenApply(status -> PeerStatusCodec.decode(status.array()));

@@ -11,9 +11,12 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +43,27 @@ class OtherVersionTest {
             PeerMessage.Refusal refusal = (PeerMessage.Refusal) PeerCodec.decode(Unpooled.wrappedBuffer(answer));
             assertThat(refusal.reason()).contains("version 2 of the messages between servers", "version 1");
             assertThat(peer.halts()).isEmpty();
+        }
+    }
+
+    @Test
+    void aHelloHasAChecksumUnlessTheOtherServerHasClosedTheConnectionWithoutAReply(@TempDir Path folder)
+            throws IOException {
+        Map<Integer, PeerAddress> addresses = TestPeer.addresses(2);
+
+        try (TestPeer peer = TestPeer.start(1, addresses, folder);
+                ServerSocket earlier = new ServerSocket(addresses.get(2).port(), 5, InetAddress.getLoopbackAddress())) {
+            CompletableFuture<?> status = peer.channel().status(2).toCompletableFuture();
+
+            assertThat(firstNumberAt(earlier)).isEqualTo(Integer.MAX_VALUE);
+            assertThat(firstNumberAt(earlier)).as("the length of a plain hello").isBetween(1, 100);
+            assertThat(status).failsWithin(Duration.ofMinutes(1));
+        }
+    }
+
+    private static int firstNumberAt(ServerSocket listener) throws IOException {
+        try (Socket socket = listener.accept()) {
+            return new DataInputStream(socket.getInputStream()).readInt();
         }
     }
 }

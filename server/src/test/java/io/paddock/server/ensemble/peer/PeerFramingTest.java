@@ -11,7 +11,6 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.codec.TooLongFrameException;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.tree.Bytes;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 class PeerFramingTest {
@@ -72,20 +71,14 @@ class PeerFramingTest {
     }
 
     @Test
-    void bothSidesUseChecksumsAfterTheOfferAndUntilAConnectionGetsNoReply() {
-        AtomicBoolean knowsChecksums = new AtomicBoolean();
-        EmbeddedChannel first = connecting(knowsChecksums);
+    void bothSidesUseChecksumsAfterAPlainHello() {
+        EmbeddedChannel first = new EmbeddedChannel(PeerFraming.connecting(FRAME_BYTES_MAX, false));
 
         channel.writeInbound(ping(first, PLAIN_PING));
         assertThat(first.writeInbound(channel.<ByteBuf>readOutbound())).isFalse();
         first.writeInbound(ping(channel, PLAIN_PING));
         channel.writeInbound(ping(first, CHECKED_PING));
         first.writeInbound(ping(channel, CHECKED_PING));
-
-        EmbeddedChannel unanswered = connecting(knowsChecksums);
-        ping(unanswered, CHECKED_PING).release();
-        unanswered.finishAndReleaseAll();
-        ping(connecting(knowsChecksums), PLAIN_PING).release();
     }
 
     @Test
@@ -99,11 +92,10 @@ class PeerFramingTest {
                     .isInstanceOf(DecoderException.class);
             reader.finish();
             assertThat(reader.inboundMessages()).isEmpty();
+            assertThat(reader.outboundMessages())
+                    .as("the pong, without which the sender would drop its checksum")
+                    .hasSize(1);
         }
-    }
-
-    private static EmbeddedChannel connecting(AtomicBoolean knowsChecksums) {
-        return new EmbeddedChannel(PeerFraming.connecting(FRAME_BYTES_MAX, knowsChecksums));
     }
 
     private static ByteBuf ping(EmbeddedChannel sender, String expected) {
