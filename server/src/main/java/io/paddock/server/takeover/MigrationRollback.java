@@ -16,7 +16,7 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.MembershipFactory;
 import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.admission.ServerRecord;
-import io.paddock.server.ensemble.replica.OfflineReplica;
+import io.paddock.server.ensemble.replica.LogReplayer;
 import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.security.tls.KeyFiles;
@@ -238,7 +238,7 @@ final class MigrationRollback {
             image.fill(data);
             DataDirectory copy = image.copy();
             PrivateFiles.claimFolder(copy.trialStore());
-            try (OfflineReplica replica = new OfflineReplica(
+            try (LogReplayer replica = LogReplayer.ofStoppedServer(
                     copy, copy.trialStore(), opener::open, config.storage().skippedEntries())) {
                 LogEnd end = RaftNode.applyWholeLog(raft(copy), replica, SnapshotFiles.open(copy.checkpoints()));
                 requireSameVoters(end, raft);
@@ -251,7 +251,7 @@ final class MigrationRollback {
         }
     }
 
-    private void requireLoadable(OfflineReplica replica, Path scratch) throws IOException {
+    private void requireLoadable(LogReplayer replica, Path scratch) throws IOException {
         if (replica.machine().position().index() < 0) {
             throw new UnusableData("it has not received any yet");
         }
@@ -302,7 +302,7 @@ final class MigrationRollback {
         }
     }
 
-    private String write(OfflineReplica replica, LogEnd end) throws IOException {
+    private String write(LogReplayer replica, LogEnd end) throws IOException {
         Position position = replica.machine().position();
         replaceZooKeepersFiles();
         long zxid = zxidFor(position.zxid(), end.last().term());
@@ -350,7 +350,7 @@ final class MigrationRollback {
     }
 
     private interface StateUse {
-        String apply(OfflineReplica replica, LogEnd end) throws IOException;
+        String apply(LogReplayer replica, LogEnd end) throws IOException;
     }
 
     /** This server lacks data that it may have acknowledged. */

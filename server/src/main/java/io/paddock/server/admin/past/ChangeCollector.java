@@ -10,7 +10,7 @@ import io.paddock.outcome.Outcome;
 import io.paddock.past.PastQuery;
 import io.paddock.past.PastRecord;
 import io.paddock.path.ZnodePath;
-import io.paddock.server.ensemble.replica.ScratchReplica;
+import io.paddock.server.ensemble.replica.LogReplayer;
 import io.paddock.server.request.audit.AuditLine;
 import io.paddock.tree.Znode;
 import java.util.ArrayDeque;
@@ -26,7 +26,7 @@ final class ChangeCollector implements Collector {
     private static final int NEWEST_CHARS_MAX = 1 << 20;
 
     private final PastQuery query;
-    private final ScratchReplica replica;
+    private final LogReplayer replica;
     private final Viewer viewer;
     private final Consumer<PastRecord> result;
     private final Deque<PastRecord> newest = new ArrayDeque<>();
@@ -35,7 +35,7 @@ final class ChangeCollector implements Collector {
     private boolean hasExpired;
     private boolean isComplete;
 
-    ChangeCollector(PastQuery query, ScratchReplica replica, Viewer viewer, Consumer<PastRecord> result) {
+    ChangeCollector(PastQuery query, LogReplayer replica, Viewer viewer, Consumer<PastRecord> result) {
         this.query = query;
         this.replica = replica;
         this.viewer = viewer;

@@ -1,9 +1,9 @@
 package io.paddock.server.admin.past;
 
-import io.paddock.server.ensemble.replica.ScratchReplica;
+import io.paddock.server.ensemble.replica.LogReplayer;
 
 /** Derives the result of a query from a replay. Owned by the thread of the replay. */
-interface Collector extends ScratchReplica.Observer {
+interface Collector extends LogReplayer.Observer {
     /** Returns whether later entries cannot change the result. */
     boolean isComplete();
 

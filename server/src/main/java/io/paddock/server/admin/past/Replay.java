@@ -4,7 +4,7 @@ import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.past.PastRecord;
 import io.paddock.past.PastStatus;
-import io.paddock.server.ensemble.replica.ScratchReplica;
+import io.paddock.server.ensemble.replica.LogReplayer;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.past.Base;
 import io.paddock.server.storage.past.PastFiles;
@@ -77,8 +77,8 @@ public final class Replay {
             throw new QueryRejectedException(
                     PastStatus.State.OUT_OF_REACH, shortfall + "; try another server, or a backup");
         }
-        try (ScratchReplica replica =
-                new ScratchReplica(files.data(), work, Runtime.getRuntime().maxMemory() / HEAP_PARTS)) {
+        try (LogReplayer replica = LogReplayer.ofScratchStore(
+                files.data(), work, Runtime.getRuntime().maxMemory() / HEAP_PARTS)) {
             Collector collector = query.kind() == PastQuery.Kind.LOG
                     ? new ChangeCollector(query, replica, viewer, result)
                     : new ZnodeCollector(query, replica, viewer, result);
@@ -94,7 +94,7 @@ public final class Replay {
         }
     }
 
-    private void applyLog(long first, ScratchReplica replica, Collector collector)
+    private void applyLog(long first, LogReplayer replica, Collector collector)
             throws IOException, InterruptedException {
         long last = present.map(Position::index).orElse(Long.MAX_VALUE);
         long applied = first;

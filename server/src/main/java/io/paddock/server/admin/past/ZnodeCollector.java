@@ -10,7 +10,7 @@ import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.past.PastRecord;
 import io.paddock.path.ZnodePath;
-import io.paddock.server.ensemble.replica.ScratchReplica;
+import io.paddock.server.ensemble.replica.LogReplayer;
 import io.paddock.server.storage.backup.TreeRecords;
 import io.paddock.store.StateStore;
 import io.paddock.tree.Znode;
@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 /** Collects znodes as of a moment, and the sequence numbers of those that are deleted later. */
 final class ZnodeCollector implements Collector {
     private final PastQuery query;
-    private final ScratchReplica replica;
+    private final LogReplayer replica;
     private final Viewer viewer;
     private final Consumer<PastRecord> result;
     private final boolean wantsNumbers;
@@ -31,7 +31,7 @@ final class ZnodeCollector implements Collector {
     private boolean isBeforeFirstStep;
     private long reachedMs;
 
-    ZnodeCollector(PastQuery query, ScratchReplica replica, Viewer viewer, Consumer<PastRecord> result) {
+    ZnodeCollector(PastQuery query, LogReplayer replica, Viewer viewer, Consumer<PastRecord> result) {
         this.query = query;
         this.replica = replica;
         this.viewer = viewer;

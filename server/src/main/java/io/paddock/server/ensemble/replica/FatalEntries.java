@@ -58,6 +58,12 @@ public final class FatalEntries {
      */
     public static FatalEntries open(Path directory, List<String> wanted, long applied, ToLongFunction<Request> costs)
             throws IOException {
+        Set<String> skipped = addSkipped(directory, wanted, applied);
+        return new FatalEntries(ApplyMarker.open(directory.resolve(MARKER)), skipped, costs);
+    }
+
+    /** Stores the names as {@link #open} does, and returns all stored ones. */
+    static Set<String> addSkipped(Path directory, List<String> wanted, long applied) throws IOException {
         Path file = directory.resolve(SKIPPED);
         Set<String> skipped = skippedIn(directory);
         List<String> added =
@@ -72,7 +78,7 @@ public final class FatalEntries {
         if (skipped.addAll(added)) {
             DurableFiles.replace(file, (String.join("\n", skipped) + "\n").getBytes(StandardCharsets.UTF_8));
         }
-        return new FatalEntries(ApplyMarker.open(directory.resolve(MARKER)), skipped, costs);
+        return skipped;
     }
 
     /** Returns the entries that this server has skipped, by {@link #nameOf}. */

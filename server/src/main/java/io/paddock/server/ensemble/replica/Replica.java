@@ -1,10 +1,7 @@
 package io.paddock.server.ensemble.replica;
 
-import io.paddock.command.Batch;
-import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
-import io.paddock.command.EntryCodec;
 import io.paddock.command.FormatFeature;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
@@ -23,7 +20,6 @@ import io.paddock.store.StateStore;
 import io.paddock.store.WriteBehindStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +46,7 @@ public final class Replica implements ReplicatedState {
     private final FatalEntries fatalEntries;
     private final PastKeeper past;
     private final LongConsumer awaitDurable;
+    private final EntryPreparation preparation = new Preparation();
     /** Held during a checkpoint, and while the store is replaced. */
     private final Object storeInUse = new Object();
     /** Owned by the apply thread. */
@@ -129,20 +126,9 @@ public final class Replica implements ReplicatedState {
 
     @Override
     public void apply(byte[] bytes, long term, long index) {
-        Entry entry = EntryCodec.decodeEntry(ByteBuffer.wrap(bytes));
-        boolean isSkipped = fatalEntries.begin(entry, bytes, index);
-        for (Batch batch : entry.batches()) {
-            if (ControlCodec.isControl(batch) && published.machine().isNext(batch)) {
-                // A restore, a cluster ID and a format have effects on disk outside the store.
-                awaitDurable.accept(index);
-            }
-            Optional<ControlRecord.Restore> restore = published.machine().restoreBefore(batch);
-            if (!isSkipped && restore.isPresent()) {
-                restore(restore.get());
-            }
-        }
+        Entry entry = prepare(bytes, index);
         long clusterId = published.machine().metadata().clusterId();
-        Decision decision = applier.apply(isSkipped ? FatalEntries.withoutEffects(entry) : entry, term, index);
+        Decision decision = applier.apply(entry, term, index);
         changes.ifPresent(feed -> feed.applied(decision, published.machine().position(), bytes.length));
         // Still within this entry, because writing its changes may be what uses up the heap.
         published.store().awaitRoom();
@@ -154,18 +140,9 @@ public final class Replica implements ReplicatedState {
         }
     }
 
-    /**
-     * Restores an uploaded snapshot. The new state has the position of the entry before this one. If the process dies
-     * after the switch, the entry is applied to the new state, which ignores the batch.
-     */
-    private void restore(ControlRecord.Restore restore) {
-        CoordinationMachine before = published.machine();
+    private Entry prepare(byte[] bytes, long index) {
         try {
-            int current = data.newestStore();
-            if (restorer.build(before, published.store(), restore, data.store(current + 1))) {
-                switchTo(current + 1, "a backup was restored");
-                applier.sessionsEnded(before.sessions());
-            }
+            return preparation.prepare(bytes, index);
         } catch (IOException failed) {
             throw new UncheckedIOException("cannot restore the uploaded backup", failed);
         }
@@ -295,5 +272,37 @@ public final class Replica implements ReplicatedState {
     @Override
     public void logFlushed(long nanos) {
         listener.logFlushed(TimeUnit.NANOSECONDS.toMillis(nanos));
+    }
+
+    private final class Preparation implements EntryPreparation {
+        @Override
+        public CoordinationMachine machine() {
+            return published.machine();
+        }
+
+        @Override
+        public boolean begin(Entry entry, byte[] bytes, long index) {
+            return fatalEntries.begin(entry, bytes, index);
+        }
+
+        /** A restore, a cluster ID and a format have effects on disk outside the store. */
+        @Override
+        public void beforeControl(long index) {
+            awaitDurable.accept(index);
+        }
+
+        /**
+         * The new state has the position of the entry before this one. If the process dies after the switch, the entry is
+         * applied to the new state, which ignores the batch.
+         */
+        @Override
+        public void restore(ControlRecord.Restore restore, Entry entry) throws IOException {
+            CoordinationMachine before = published.machine();
+            int current = data.newestStore();
+            if (restorer.build(before, published.store(), restore, data.store(current + 1))) {
+                switchTo(current + 1, "a backup was restored");
+                applier.sessionsEnded(before.sessions());
+            }
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.paddock.command.Command;
 import io.paddock.command.CommandCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
+import io.paddock.command.EntryCodec;
 import io.paddock.command.Request;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
@@ -30,6 +31,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -46,9 +48,11 @@ final class RestoringServer implements AutoCloseable {
     /** A znode with its data. */
     record Seen(Znode znode, Bytes data) {}
 
+    private final int id;
     private final Path folder;
     private final StoreSettings settings;
     private final long timeMs;
+    private final List<byte[]> log = new ArrayList<>();
     private StateStore store;
     private CoordinationMachine machine;
     private Optional<RestoreDryRun> trial = Optional.empty();
@@ -57,6 +61,11 @@ final class RestoringServer implements AutoCloseable {
     private long sequence;
 
     RestoringServer(Path folder, StoreSettings settings, long timeMs) {
+        this(1, folder, settings, timeMs);
+    }
+
+    RestoringServer(int id, Path folder, StoreSettings settings, long timeMs) {
+        this.id = id;
         this.folder = folder;
         this.settings = settings;
         this.timeMs = timeMs;
@@ -81,12 +90,18 @@ final class RestoringServer implements AutoCloseable {
 
     /** Applies a write of the session, which must succeed. */
     void write(Command command) {
-        Request request = new Request(SESSION, new Owner(1, 1), SUPER, command);
+        Request request = new Request(SESSION, new Owner(id, 1), SUPER, command);
         sequence++;
-        decide(new Batch(1, 1, sequence, false, List.of(request)));
+        decide(new Batch(id, 1, sequence, false, List.of(request)));
+    }
+
+    /** Returns the encoded entries, by their indexes. */
+    List<byte[]> log() {
+        return log;
     }
 
     private void decide(Batch batch) {
+        log.add(EntryCodec.encodeEntry(timeMs, List.of(CommandCodec.encodeBatch(batch))));
         Decision decision = machine.decide(new Entry(timeMs, List.of(batch)), 1, index++);
         for (Decision.Step step : decision.batches().get(0).steps()) {
             assertThat(step.outcome().error()).isEqualTo(ErrorCode.OK);

@@ -175,6 +175,11 @@ public final class OneServer {
         return statistics;
     }
 
+    /** Returns the part that applies its entries. */
+    public EntryApplier applier() {
+        return applier;
+    }
+
     /** Its state. */
     public PublishedState published() {
         return published;
