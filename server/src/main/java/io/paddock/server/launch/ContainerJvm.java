@@ -1,6 +1,7 @@
 package io.paddock.server.launch;
 
 import io.paddock.server.config.ConfigException;
+import io.paddock.server.process.JavaCommand;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -58,14 +59,16 @@ record ContainerJvm(Environment environment, Host host, List<String> warnings) {
         }
         if (!hasHeapVariable()) {
             // The default on the command line would override this option.
-            environment.words("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS").stream()
+            environment.expand(environment.words("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")).stream()
                     .filter(option -> option.matches("-Xmx.+|-XX:MaxRAMPercentage=.+"))
                     .reduce((earlier, later) -> later)
                     .ifPresent(environment::addServerOptions);
         }
-        List<String> options = environment.words("SERVER_JVMFLAGS", "JVMFLAGS");
+        List<String> options = environment.expand(environment.words("SERVER_JVMFLAGS", "JVMFLAGS"));
         OptionalLong limitMb = memoryLimitMb();
-        if (limitMb.isPresent() && !hasHeapVariable() && Heap.maximum(options).isEmpty()) {
+        if (limitMb.isPresent()
+                && !hasHeapVariable()
+                && JavaCommand.of(options).heapMax().isEmpty()) {
             long fittingMb = Math.max(HEAP_MB_MIN, (limitMb.getAsLong() - OVERHEAD_MB) * 2 / 3);
             if (Heap.isRelative(options)) {
                 return fittingMb + "m";
@@ -73,7 +76,7 @@ record ContainerJvm(Environment environment, Host host, List<String> warnings) {
             // Unlike PADDOCK_HEAP, this variable gives way to every setting in java.env.
             environment.set("ZK_SERVER_HEAP", Long.toString(fittingMb));
         }
-        String heap = Heap.maximum(options).orElse(Heap.ofVariables(environment));
+        String heap = JavaCommand.of(options).heapMax().orElse(Heap.ofVariables(environment));
         if (limitMb.isPresent() && neededMb(heap) > limitMb.getAsLong()) {
             warnings.add("the container may be killed for lack of memory: its limit is " + limitMb.getAsLong()
                     + " MB, but a heap of " + heap + " needs " + neededMb(heap)
@@ -87,7 +90,7 @@ record ContainerJvm(Environment environment, Host host, List<String> warnings) {
     }
 
     private static long neededMb(String heap) {
-        return (Heap.bytes(heap) >> 20) * 3 / 2 + OVERHEAD_MB;
+        return (JavaCommand.bytes(heap) >> 20) * 3 / 2 + OVERHEAD_MB;
     }
 
     /** Without a limit, returns the machine's memory if that is too little for the usual heap. */

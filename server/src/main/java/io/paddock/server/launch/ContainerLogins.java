@@ -15,8 +15,9 @@ record ContainerLogins(Environment environment) {
     String jaas(List<String> warnings) throws ConfigException {
         boolean hasUsers = environment.has("ZOO_SERVER_USERS", "ZOO_QUORUM_SERVER_USERS");
         // A file in JAVA_TOOL_OPTIONS gives way, as it may be meant for the clients in this container.
-        boolean isOverridden = environment.words("SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS").stream()
-                .anyMatch(option -> option.startsWith("-D" + PROPERTY + "="));
+        boolean isOverridden =
+                environment.expand(environment.words("SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS")).stream()
+                        .anyMatch(option -> option.startsWith("-D" + PROPERTY + "="));
         if (hasUsers ? isOverridden : environment.systemProperties().containsKey(PROPERTY)) {
             if (hasUsers) {
                 warnings.add("the file in -D" + PROPERTY + " takes precedence over the variables for users.");

@@ -3,6 +3,7 @@ package io.paddock.server.launch;
 import io.paddock.server.config.ConfigEnvironment;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
+import io.paddock.server.process.JavaCommand;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,10 +19,12 @@ final class Environment {
     /** The prefix of the facts that the script passes, and of the variables that must not affect the launcher's JVM. */
     static final String FROM_SCRIPT = "PADDOCK_LAUNCH_";
 
+    private final Host host;
     private final Map<String, String> values;
     private final Map<String, String> changes = new TreeMap<>();
 
-    Environment(Map<String, String> variables) {
+    Environment(Map<String, String> variables, Host host) {
+        this.host = host;
         values = new TreeMap<>(variables);
         IMPLICIT_OPTIONS.forEach(name -> values.putIfAbsent(name, get(FROM_SCRIPT + name)));
     }
@@ -76,15 +79,25 @@ final class Environment {
 
     /** Returns the system properties that the server gets. */
     Map<String, String> systemProperties() {
-        Map<String, String> properties = new TreeMap<>();
-        for (String option :
-                words("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS")) {
-            if (option.startsWith("-D")) {
-                String[] parts = option.substring(2).split("=", 2);
-                properties.put(parts[0], parts.length == 2 ? parts[1] : "");
-            }
+        // A mistyped word would pass for the main class, and hide the options after it.
+        List<String> options = words("SERVER_JVMFLAGS", "JVMFLAGS").stream()
+                .filter(word -> word.startsWith("-D") || JavaCommand.namesFile(word))
+                .toList();
+        return JavaCommand.parse(options, values, this::optionsIn).properties();
+    }
+
+    /** Replaces each file of options by its content. */
+    List<String> expand(List<String> options) {
+        return JavaCommand.expand(options, this::optionsIn);
+    }
+
+    /** Java reports a file that it cannot read. The scripts that stop or query a server must work without it. */
+    private String optionsIn(String file) {
+        try {
+            return host.read(host.workingDirectory().resolve(file)).orElse("");
+        } catch (ConfigException unreadable) {
+            return "";
         }
-        return properties;
     }
 
     /** Parses a configuration as a server with this environment would. */

@@ -1,7 +1,7 @@
 package io.paddock.server.launch;
 
+import io.paddock.server.process.JavaCommand;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -10,8 +10,6 @@ import java.util.regex.Pattern;
 /** Chooses the size of the heap. Sizes have Java's notation, such as {@code 512m}. */
 final class Heap {
     static final String USUAL = "1g";
-
-    private static final Pattern SIZE = Pattern.compile("(?i)([0-9]{1,18}) ?([kmgt]?)b?");
 
     private static final String INITIAL = "64m";
 
@@ -48,7 +46,7 @@ final class Heap {
     static String alone(Environment environment, List<String> given) throws InvalidVariableException {
         String size = ofVariables(environment);
         return lastValue(given, "-Xms")
-                .filter(initial -> bytes(initial) > bytes(size))
+                .filter(initial -> JavaCommand.bytes(initial) > JavaCommand.bytes(size))
                 .orElse(size);
     }
 
@@ -58,8 +56,8 @@ final class Heap {
         if (environment.has("PADDOCK_HEAP")) {
             return size;
         }
-        String zooKeepers = maximum(given).orElse(size);
-        return bytes(zooKeepers) < bytes(USUAL) ? zooKeepers : USUAL;
+        String zooKeepers = JavaCommand.of(given).heapMax().orElse(size);
+        return JavaCommand.bytes(zooKeepers) < JavaCommand.bytes(USUAL) ? zooKeepers : USUAL;
     }
 
     /** Returns the options for a size, which the given options follow and override. */
@@ -69,20 +67,18 @@ final class Heap {
         }
         return given.stream().anyMatch(SIZES_THE_HEAP)
                 ? List.of("-Xmx" + size)
-                : growingTo(size, maximum(given).orElse(size));
+                : growingTo(size, JavaCommand.of(given).heapMax().orElse(size));
     }
 
     /** Java would begin with a 64th of the machine's memory, and fill a third of that before it collects. */
     static List<String> growingTo(String size, String effectiveSize) {
-        return List.of("-Xmx" + size, "-Xms" + (bytes(effectiveSize) < bytes(INITIAL) ? effectiveSize : INITIAL));
+        return List.of(
+                "-Xmx" + size,
+                "-Xms" + (JavaCommand.bytes(effectiveSize) < JavaCommand.bytes(INITIAL) ? effectiveSize : INITIAL));
     }
 
     static boolean isRelative(List<String> options) {
         return options.stream().anyMatch(option -> option.contains("RAMPercentage="));
-    }
-
-    static Optional<String> maximum(List<String> options) {
-        return lastValue(options, "-Xmx|-XX:MaxHeapSize=");
     }
 
     /** Returns the rest of the last option that begins with this pattern. */
@@ -92,14 +88,5 @@ final class Heap {
                 .filter(Matcher::matches)
                 .map(match -> match.group(1))
                 .reduce((earlier, later) -> later);
-    }
-
-    /** Returns 0 for an invalid size, which Java reports. */
-    static long bytes(String size) {
-        Matcher match = SIZE.matcher(size);
-        return match.matches()
-                ? Long.parseLong(match.group(1))
-                        << (10 * " kmgt".indexOf(match.group(2).toLowerCase(Locale.ROOT)))
-                : 0;
     }
 }

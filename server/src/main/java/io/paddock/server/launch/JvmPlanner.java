@@ -1,6 +1,7 @@
 package io.paddock.server.launch;
 
 import io.paddock.server.config.ConfigException;
+import io.paddock.server.process.JavaCommand;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.process.NameCache;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class JvmPlanner {
 
     /** Every user can read a command line, and it has another syntax for quotes. */
     private static final Predicate<String> STAYS_IN_FILE = matching(
-                    "(?i).*([\"'\\\\#]|(pass\\w*|digest|secret|token|key|operators)=).*")
+                    "(?is).*([\\s\"'\\\\#]|(pass\\w*|digest|secret|token|key|operators)=).*")
             .or(FILE_OF_OPTIONS);
 
     /**
@@ -87,9 +88,9 @@ final class JvmPlanner {
         }
         List<String> given = givenOptions();
         Environment.IMPLICIT_OPTIONS.forEach(name -> implicit.put(name, environment.get(name)));
-        String heap = Heap.alone(environment, given);
+        String heap = Heap.alone(environment, environment.expand(given));
         List<String> usable = usable(given);
-        List<String> leading = new ArrayList<>(Heap.options(heap, environment, given));
+        List<String> leading = new ArrayList<>(Heap.options(heap, environment, environment.expand(given)));
         leading.addAll(NameCache.options(withImplicit(usable), Path.of(environment.get("PADDOCK_ROOT"))));
         return complete(heap, leading, usable);
     }
@@ -110,7 +111,7 @@ final class JvmPlanner {
         return complete(heap, size, given);
     }
 
-    private List<String> withoutZooKeepersResources(List<String> options) throws ConfigException {
+    private List<String> withoutZooKeepersResources(List<String> options) {
         List<String> kept = new ArrayList<>();
         for (String option : options) {
             List<String> inFile = plainOptionsIn(option);
@@ -132,13 +133,8 @@ final class JvmPlanner {
     }
 
     /** Returns the content of a file of options, if it can stand on the command line instead. */
-    private List<String> plainOptionsIn(String option) throws ConfigException {
-        Optional<String> name = Heap.lastValue(List.of(option), "@|-XX:VMOptionsFile=");
-        if (name.isEmpty()) {
-            return List.of();
-        }
-        String text = host.read(host.workingDirectory().resolve(name.get())).orElse("");
-        List<String> words = List.of(text.replaceAll("(^|\\s)#.*", "").strip().split("\\s+"));
+    private List<String> plainOptionsIn(String option) {
+        List<String> words = JavaCommand.namesFile(option) ? environment.expand(List.of(option)) : List.of();
         return words.stream().anyMatch(STAYS_IN_FILE) ? List.of() : words;
     }
 
@@ -271,7 +267,7 @@ final class JvmPlanner {
     private List<String> withImplicit(List<String> given) {
         List<String> chosen = new ArrayList<>(given);
         implicit.keySet().forEach(name -> chosen.addAll(environment.words(name)));
-        return chosen;
+        return environment.expand(chosen);
     }
 
     private JvmPlan complete(String heap, List<String> leading, List<String> given) {

@@ -40,7 +40,7 @@ public final class LaunchMain {
     private final PrintStream err;
 
     private LaunchMain(Map<String, String> variables, PrintStream err) {
-        this.environment = new Environment(variables);
+        this.environment = new Environment(variables, host);
         this.err = err;
         properties.putAll(environment.systemProperties());
     }

@@ -2,6 +2,7 @@ package io.paddock.server.takeover;
 
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.process.JavaCommand;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;

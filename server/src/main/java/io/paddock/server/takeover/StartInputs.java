@@ -1,6 +1,7 @@
 package io.paddock.server.takeover;
 
 import io.paddock.raft.DurableFiles;
+import io.paddock.server.process.JavaCommand;
 import io.paddock.server.process.StartReport;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -30,7 +31,7 @@ public record StartInputs(String hash, boolean isDaemon) {
         List<String> options = ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> SETTING.matcher(option).lookingAt())
                 .toList();
-        inputs.add(new JavaCommand(options, "", List.of()).properties().toString());
+        inputs.add(JavaCommand.of(options).properties().toString());
         return new StartInputs(
                 UUID.nameUUIDFromBytes(inputs.toString().getBytes(StandardCharsets.UTF_8))
                         .toString(),

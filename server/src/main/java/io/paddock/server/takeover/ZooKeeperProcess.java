@@ -1,6 +1,7 @@
 package io.paddock.server.takeover;
 
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.process.JavaCommand;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.nio.file.Path;

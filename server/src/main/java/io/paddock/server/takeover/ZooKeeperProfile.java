@@ -9,6 +9,7 @@ import io.paddock.server.config.Role;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.ZooKeeperSettings;
 import io.paddock.server.config.ZooKeeperVersion;
+import io.paddock.server.process.JavaCommand;
 import io.paddock.server.storage.zookeeper.ZooKeeperExport;
 import io.paddock.tree.ZnodeOwner;
 import java.io.IOException;
@@ -181,7 +182,7 @@ record ZooKeeperProfile(
     /** Fails if this version knows TTL znodes, but would delete this one because they are not enabled. */
     void requireTtl(String path, ServerConfig config) throws IOException {
         ZooKeeperSettings settings = ZooKeeperSettings.of(
-                configText(config), new JavaCommand(flags, "", List.of()).properties(), ZooKeeperVersion.REFERENCE);
+                configText(config), JavaCommand.of(flags).properties(), ZooKeeperVersion.REFERENCE);
         if (!unknownKinds().contains(ZnodeOwner.Kind.TTL)
                 && !settings.value(TTL).equals(Optional.of("true"))) {
             throw new IOException("ZooKeeper would delete TTL znodes such as " + path + ". Add the line " + TTL
@@ -192,7 +193,7 @@ record ZooKeeperProfile(
 
     /** Fails with the flag that ZooKeeper needs, unless it can read the largest znode. */
     void requireBufferFor(ZooKeeperExport.Size size) throws IOException {
-        JavaCommand java = new JavaCommand(flags, "", List.of());
+        JavaCommand java = JavaCommand.of(flags);
         long buffer = number(java, BUFFER, LimitSettings.FRAME_BYTES_MAX);
         // From 3.6 on, ZooKeeper reads records of twice its limit on requests.
         long extra = version.matches("|3\\.[45]\\..*") ? 0 : number(java, EXTRA, buffer);
@@ -204,12 +205,12 @@ record ZooKeeperProfile(
     }
 
     OptionalLong heapBytesMax() {
-        return new JavaCommand(flags, "", List.of()).heapBytesMax();
+        return JavaCommand.of(flags).heapBytesMax();
     }
 
     /** Returns the limits for a JVM that holds only the tree. Drops every other option, whoever has recorded it. */
     List<String> optionsForLoading() {
-        List<String> limits = limitsIn(new JavaCommand(flags, "", List.of()).properties());
+        List<String> limits = limitsIn(JavaCommand.of(flags).properties());
         flags.stream().filter(HEAP_LAYOUT.asMatchPredicate()).forEach(limits::add);
         heapBytesMax()
                 .ifPresent(bytes -> limits.add("-Xmx" + (Math.max(bytes / 2, bytes - SERVER_HEAP_BYTES) >> 10) + "k"));

@@ -78,11 +78,11 @@ final class InMemoryHost implements Host {
     }
 
     ContainerPlan containerPlan() throws ConfigException, InvalidVariableException {
-        return new ContainerPlanner(new Environment(variables), this).plan("start");
+        return new ContainerPlanner(new Environment(variables, this), this).plan("start");
     }
 
     JvmPlan jvmPlan() throws ConfigException, InvalidVariableException {
-        return new JvmPlanner(new Environment(variables), this, this::isWritable).plan(workingDirectory());
+        return new JvmPlanner(new Environment(variables, this), this, this::isWritable).plan(workingDirectory());
     }
 
     @Override

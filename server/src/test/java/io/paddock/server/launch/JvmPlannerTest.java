@@ -63,6 +63,16 @@ final class JvmPlannerTest {
     }
 
     @Test
+    void theDefaultsFitTheHeapAndTheCollectorInAnArgumentFile() throws Exception {
+        host.file("/data/options", "-Xms2g -XX:+UseG1GC");
+
+        JvmPlan plan = host.with("JVMFLAGS=@options").jvmPlan();
+
+        assertThat(plan.defaults()).startsWith("-Xmx2g").doesNotContain("-XX:+UseParallelGC");
+        assertThat(plan.given()).containsExactly("@options");
+    }
+
+    @Test
     void anOrdinaryStartLeavesOutOnlyTheOptionsThatJavaRejects() throws Exception {
         JvmPlan plan = host.with("JVMFLAGS=-Xms2g~-XX:+UseConcMarkSweepGC~-Xloggc:gc.log")
                 .jvmPlan();

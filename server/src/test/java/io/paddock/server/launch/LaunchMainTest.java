@@ -46,6 +46,15 @@ class LaunchMainTest {
         assertThat(folder).isEmptyDirectory();
     }
 
+    @Test
+    void aSettingInAnArgumentFileCounts() throws IOException {
+        Path file = Files.writeString(folder.resolve("options"), "-Dzookeeper.dataDir='/a b'");
+        variables.put("JVMFLAGS", "@missing mistyped @" + file);
+
+        assertThat(run()).isZero();
+        assertThat(out).hasToString("/a b" + System.lineSeparator());
+    }
+
     /** Else a server could not be stopped once somebody has made a mistake in its file. */
     @Test
     void theDataDirectoryIsPrintedAlthoughAnotherSettingIsInvalid() throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigFixture;
 import io.paddock.server.config.ZooKeeperVersion;
+import io.paddock.server.process.JavaCommand;
 import io.paddock.server.takeover.MigrationCheck.Finding;
 import io.paddock.server.takeover.MigrationCheck.Level;
 import java.io.IOException;
@@ -88,27 +89,6 @@ class SettingsComparisonTest {
                 ZooKeeperVersion.in(version).orElseThrow(),
                 String::equals);
         return new SettingsComparison(fixture.parseMore(text).config(), source).run();
-    }
-
-    @Test
-    void optionsComeFromTheEnvironmentAndFromFilesInJavasOrder() throws IOException {
-        JavaCommand command = JavaCommand.parse(
-                List.of(
-                        "-Db=line",
-                        "--add-opens",
-                        "x/y=z",
-                        "@file",
-                        "-Dd=line",
-                        "-cp",
-                        "z.jar",
-                        "Main",
-                        "-De=argument"),
-                Map.of("JAVA_TOOL_OPTIONS", "-Da=tool -Db=tool -Xmx1g", "_JAVA_OPTIONS", "-Dd=last"),
-                name -> "# -Df=comment\n-Dc=\"two words\" -Xmx2M");
-
-        assertThat(command.properties()).isEqualTo(Map.of("a", "tool", "b", "line", "c", "two words", "d", "last"));
-        assertThat(command.heapBytesMax()).hasValue(2 << 20);
-        assertThat(command.classPath()).isEqualTo("z.jar");
     }
 
     @ParameterizedTest
