@@ -44,7 +44,7 @@ become_step() {
   export PADDOCK_CALLER_VARIABLES PADDOCK_SCRIPTS=$PADDOCK_ROOT/bin PADDOCK_LOG_LEVEL=${PADDOCK_LOG_LEVEL:-error}
   PADDOCK_NEXT_TO_ZOOKEEPER=yes server_command "$PADDOCK_ROOT/conf/log4j2.properties"
   # The optimizing compiler would take CPU time from the server during the pause.
-  exec "${SERVER_COMMAND[@]}" -XX:TieredStopAtLevel=1 io.paddock.server.MigrateMain "$@"
+  exec "${SERVER_COMMAND[@]}" -XX:TieredStopAtLevel=1 io.paddock.server.tool.MigrateMain "$@"
 }
 
 [ -n "$is_foreground" ] || become_step "$@"

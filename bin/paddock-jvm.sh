@@ -65,7 +65,7 @@ run_tool() {
   if [ -s "$archive" ]; then GIVEN_OPTIONS+=("-XX:SharedArchiveFile=$archive" -Xlog:cds=off -Xlog:cds+dynamic=off); fi
   # Java reads these variables by itself. They may name another collector, or print into the output.
   env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS "$JAVA" -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${GIVEN_OPTIONS[@]+"${GIVEN_OPTIONS[@]}"} \
-    ${TOOL_OPTIONS[@]+"${TOOL_OPTIONS[@]}"} -cp "$(server_class_path)" "io.paddock.server.$class" "$@"
+    ${TOOL_OPTIONS[@]+"${TOOL_OPTIONS[@]}"} -cp "$(server_class_path)" "io.paddock.server.tool.$class" "$@"
 }
 
 # Prints the server's data directory, or fails with its status and the reason.

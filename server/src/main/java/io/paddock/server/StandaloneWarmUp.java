@@ -14,11 +14,12 @@ import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 
 /** Starts a standalone server in this process, on a free port of the loopback address, and stops it again. */
-final class StandaloneWarmUp {
+public final class StandaloneWarmUp {
 
     private StandaloneWarmUp() {}
 
-    static void run(ServerConfig of, DataDirectory data, FatalHandler fatal) throws IOException {
+    /** Uses the ID and the cluster name of a configuration, with other directories. */
+    public static void run(ServerConfig of, DataDirectory data, FatalHandler fatal) throws IOException {
         int id = of.ensemble().serverId();
         PrivateFiles.claimFolder(data.root());
         Files.writeString(data.root().resolve("myid"), (id == EnsembleSettings.NO_ID ? 1 : id) + "\n");

@@ -26,6 +26,7 @@ class ServerBoundariesTest {
 
     /** The top-level packages. Each may use only those after it. */
     private static final List<String> ORDER = List.of(
+            "tool",
             "launch",
             "takeover",
             "http",
@@ -123,9 +124,20 @@ class ServerBoundariesTest {
             .resideInAnyPackage("org.apache.zookeeper..", "org.apache.jute..");
 
     @ArchTest
-    static final ArchRule NO_PACKAGE_DEPENDS_ON_THE_WIRING = noClasses()
+    static final ArchRule THE_SERVER_USES_NO_TOOL = noClasses()
+            .that()
+            .resideOutsideOfPackage(SERVER + "tool..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(SERVER + "tool..");
+
+    /** The import starts a server on its result. */
+    @ArchTest
+    static final ArchRule ONLY_TOOLS_DEPEND_ON_THE_WIRING = noClasses()
             .that()
             .resideInAPackage("io.paddock.server.*..")
+            .and()
+            .resideOutsideOfPackage(SERVER + "tool")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.paddock.server");

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param adoptedIn the ballot in which it has stored the state of {@code seal}, or {@link Ballot#NONE}
  * @param isDecided whether Paddock begins with the state of {@code seal}
  */
-record AcceptorState(
+public record AcceptorState(
         int server,
         Voters voters,
         long epoch,
@@ -35,7 +35,8 @@ record AcceptorState(
     /** 255 voters with the highest groups and weights take 9 KB. */
     private static final int LENGTH_MAX = 16 << 10;
 
-    static AcceptorState first(int server, Voters voters, long epoch, long zxid) {
+    /** Returns the state of a server that has just fenced its ZooKeeper. */
+    public static AcceptorState first(int server, Voters voters, long epoch, long zxid) {
         return new AcceptorState(server, voters, epoch, zxid, Ballot.NONE, Ballot.NONE, Optional.empty(), false);
     }
 
@@ -56,7 +57,8 @@ record AcceptorState(
         return seal.isPresent() && other.seal.filter(seal.get()::contradicts).isPresent();
     }
 
-    AcceptorState deciding(StateId chosen) {
+    /** Returns this state after the decision. */
+    public AcceptorState deciding(StateId chosen) {
         Ballot ballot = seal.equals(Optional.of(chosen)) ? adoptedIn : Ballot.NONE;
         return new AcceptorState(server, voters, epoch, zxid, promised, ballot, Optional.of(chosen), true);
     }

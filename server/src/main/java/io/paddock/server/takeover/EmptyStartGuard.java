@@ -41,7 +41,7 @@ public record EmptyStartGuard(Path notes) {
     }
 
     /** Leaves a note, and removes the outdated ones of this user. */
-    void note(ServerConfig config, Path configFile) throws IOException {
+    public void note(ServerConfig config, Path configFile) throws IOException {
         Path data = config.storage().dataDir().toAbsolutePath().normalize();
         List<Note> earlier = read();
         Path file = notes.resolve(PREFIX + UUID.randomUUID());

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads a process from {@code /proc}. Of another user's process, Linux shows only the command line, ids and limits. */
-record ProcessReader(long pid) {
+public record ProcessReader(long pid) {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessReader.class);
     private static final Pattern MAIN_CLASS =
             Pattern.compile("org\\.apache\\.zookeeper\\.server\\.(quorum\\.QuorumPeerMain|ZooKeeperServerMain)");
@@ -65,7 +65,7 @@ record ProcessReader(long pid) {
     }
 
     /** Returns the client port of another member of the ensemble that runs on this machine. */
-    static Optional<Integer> clientPortOf(EnsembleMember member) {
+    public static Optional<Integer> clientPortOf(EnsembleMember member) {
         return javas().stream()
                 .flatMap(java ->
                         visible(() -> java.clientPortAs(member)).stream().flatMap(Optional::stream))
@@ -190,7 +190,7 @@ record ProcessReader(long pid) {
     }
 
     /** Returns the path under which this process reaches a file of the other one, which may be in a container. */
-    Path reachable(Path path) {
+    public Path reachable(Path path) {
         Path absolute = absolute(path);
         Path inside = entry("root/" + absolute);
         boolean isOnlyInside = visible(() -> !Files.isSameFile(inside, absolute))
@@ -285,7 +285,8 @@ record ProcessReader(long pid) {
         }
     }
 
-    ZooKeeperProcess.User user() throws IOException {
+    /** Returns the identity with which it opens files. */
+    public ZooKeeperProcess.User user() throws IOException {
         int id = numbers("status", "Uid:").get(FILE_SYSTEM_ID).intValue();
         return new ZooKeeperProcess.User(
                 ProcessHandle.of(pid).flatMap(process -> process.info().user()).orElse(Integer.toString(id)),
@@ -294,7 +295,8 @@ record ProcessReader(long pid) {
                 numbers("status", "Groups:").stream().map(Long::intValue).toList());
     }
 
-    long openFilesMax() throws IOException {
+    /** Returns its limit on open files. */
+    public long openFilesMax() throws IOException {
         return numbers("limits", "Max open files").stream().findFirst().orElse(Long.MAX_VALUE);
     }
 

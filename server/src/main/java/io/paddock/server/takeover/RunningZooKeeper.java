@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds out whether the ZooKeeper with this configuration runs on this machine. */
-record RunningZooKeeper(ServerConfig config, ZooKeeperFolders folders) {
+public record RunningZooKeeper(ServerConfig config, ZooKeeperFolders folders) {
 
     /** Returns the evidence that it runs, such as a port in use. */
-    Optional<String> evidence() throws IOException {
+    public Optional<String> evidence() throws IOException {
         for (InetSocketAddress port : ports()) {
             try (ServerSocket socket = new ServerSocket()) {
                 socket.setReuseAddress(true);

@@ -44,7 +44,7 @@ public record StartInputs(String hash, boolean isDaemon) {
     }
 
     /** A process of 0.3.0 has left none, and counts as a daemon with other inputs. */
-    static StartInputs read(TakeoverFiles files) throws IOException {
+    public static StartInputs read(TakeoverFiles files) throws IOException {
         String text = TakeoverFiles.textOf(files.inputs());
         return new StartInputs(text.split(" ", 2)[0], !text.endsWith(" false"));
     }

@@ -8,10 +8,10 @@ package io.paddock.server.takeover;
  * @param timeMs the time of that transaction
  * @param digest the digest of the state
  */
-record StateId(long epoch, long zxid, long timeMs, long digest) {
+public record StateId(long epoch, long zxid, long timeMs, long digest) {
 
     /** Returns the zxid of the state: the beginning of the next epoch, as after an election. */
-    long firstZxid() {
+    public long firstZxid() {
         return (epoch + 1) << Integer.SIZE;
     }
 

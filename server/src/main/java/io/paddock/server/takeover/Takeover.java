@@ -140,7 +140,8 @@ public final class Takeover {
         }
     }
 
-    static PeerSettings peerSettings(ServerConfig of) throws IOException {
+    /** Reads the keys and credentials for connections to the other servers. */
+    public static PeerSettings peerSettings(ServerConfig of) throws IOException {
         return MembershipFactory.peers(
                 of,
                 MembershipFactory.raft(

@@ -20,10 +20,10 @@ import java.util.Set;
 public record TakeoverFiles(DataDirectory data) {
 
     /** Has the last stance of this server, for servers that switch later. */
-    static final String DECISION = "taken-over";
+    public static final String DECISION = "taken-over";
 
     /** Exists from a step that requires clients to authenticate until the first start after the switch. */
-    static final String AUTHENTICATION = "requires-authentication";
+    public static final String AUTHENTICATION = "requires-authentication";
 
     /** Returns whether a start of the server continues a takeover. */
     public boolean isInProgress() throws IOException {
@@ -84,17 +84,17 @@ public record TakeoverFiles(DataDirectory data) {
     }
 
     /** Exists while the operator wants the switch. */
-    Path switchRequest() {
+    public Path switchRequest() {
         return data.takeover().resolve("switch");
     }
 
     /** Asks the waiting process to read and prove everything again. It deletes the file once its status is current. */
-    Path proofRequest() {
+    public Path proofRequest() {
         return data.takeover().resolve("prove");
     }
 
     /** Creates a request, unless the takeover has ended. */
-    void signal(Path request) throws IOException {
+    public void signal(Path request) throws IOException {
         try {
             Files.createFile(request);
         } catch (FileAlreadyExistsException | NoSuchFileException needless) {
@@ -110,12 +110,13 @@ public record TakeoverFiles(DataDirectory data) {
         return data.takeover().resolve("inputs");
     }
 
-    Path profile() {
+    /** Has the facts about ZooKeeper's process that a rollback needs. */
+    public Path profile() {
         return data.root().resolve("zookeeper-profile");
     }
 
     /** Has the results of the latest proof, and the differences between the servers. */
-    Path report() {
+    public Path report() {
         return data.root().resolve("migration-report");
     }
 
@@ -127,12 +128,12 @@ public record TakeoverFiles(DataDirectory data) {
     }
 
     /** Returns the status of a server that the scripts have started. */
-    String status() throws IOException {
+    public String status() throws IOException {
         return textOf(data.root().resolve("paddock.status"));
     }
 
     /** A missing file counts as empty. */
-    static String textOf(Path file) throws IOException {
+    public static String textOf(Path file) throws IOException {
         try {
             return Files.readString(file).strip();
         } catch (NoSuchFileException missing) {
@@ -160,7 +161,8 @@ public record TakeoverFiles(DataDirectory data) {
         return decided.isPresent() ? decided : read(data.takeover().resolve("stance"));
     }
 
-    Optional<AcceptorState> decision() throws IOException {
+    /** Returns the final Paxos state, once this server knows it. */
+    public Optional<AcceptorState> decision() throws IOException {
         return read(data.root().resolve(DECISION));
     }
 
@@ -172,7 +174,8 @@ public record TakeoverFiles(DataDirectory data) {
         return Optional.of(AcceptorState.parse(text).orElseThrow(() -> new IOException(file + " is damaged")));
     }
 
-    void store(AcceptorState stance) throws IOException {
+    /** Stores a Paxos state durably. */
+    public void store(AcceptorState stance) throws IOException {
         Path file = stance.isDecided()
                 ? data.root().resolve(DECISION)
                 : data.takeover().resolve("stance");

@@ -14,7 +14,7 @@ public final class TakeoverProgress {
     private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The status file has these names. */
-    enum Phase {
+    public enum Phase {
         IMPORTING,
         FOLLOWING,
         PROVING,
@@ -28,7 +28,7 @@ public final class TakeoverProgress {
         }
 
         /** Returns whether the line of the status file shows this phase. */
-        boolean is(String status) {
+        public boolean is(String status) {
             return status.startsWith("taking-over " + prefix());
         }
     }

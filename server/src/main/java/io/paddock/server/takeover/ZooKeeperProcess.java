@@ -103,11 +103,13 @@ public final class ZooKeeperProcess {
         return known(installation.version());
     }
 
-    ZooKeeperProgram program() {
+    /** Returns the files that it runs from. */
+    public ZooKeeperProgram program() {
         return installation.program();
     }
 
-    List<String> javaOptions() {
+    /** Returns its JVM options, which may contain passwords. */
+    public List<String> javaOptions() {
         return command.options();
     }
 

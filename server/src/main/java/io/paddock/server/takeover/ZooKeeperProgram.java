@@ -12,10 +12,11 @@ import java.util.stream.Stream;
  * @param java the executable; empty if it is unknown, or in another container
  * @param jars the class path without its directories, whose logging configuration names ZooKeeper's log files
  */
-record ZooKeeperProgram(String java, List<Path> jars) {
-    static final ZooKeeperProgram UNKNOWN = new ZooKeeperProgram("", List.of());
+public record ZooKeeperProgram(String java, List<Path> jars) {
+    public static final ZooKeeperProgram UNKNOWN = new ZooKeeperProgram("", List.of());
 
-    static ZooKeeperProgram readFrom(Properties lines) {
+    /** Reads the result of {@link #writeTo}. */
+    public static ZooKeeperProgram readFrom(Properties lines) {
         return new ZooKeeperProgram(
                 lines.getProperty("java", ""),
                 Stream.of(lines.getProperty("jars", "").split(":"))
@@ -23,12 +24,14 @@ record ZooKeeperProgram(String java, List<Path> jars) {
                         .toList());
     }
 
-    void writeTo(Properties lines) {
+    /** Adds this program to a profile. */
+    public void writeTo(Properties lines) {
         lines.setProperty("java", java);
         lines.setProperty("jars", classPath());
     }
 
-    String classPath() {
+    /** Returns the jars as an argument for Java. */
+    public String classPath() {
         return jars.stream().map(Path::toString).collect(Collectors.joining(":"));
     }
 }

@@ -1,4 +1,4 @@
 /**
- * Takes over from a running ZooKeeper, and gives the data back. See docs/decisions/0021-taking-over.md.
+ * The part of a migration from ZooKeeper that runs in the server's process. See docs/decisions/0021-taking-over.md.
  */
 package io.paddock.server.takeover;

@@ -252,17 +252,6 @@ class AgreementTest {
     }
 
     @Test
-    void goingBackPrefersALaterTermToALongerLog() {
-        long overflowed = 8L << 32 | 5;
-
-        assertThat(MigrationRollback.zxidFor(overflowed - 100, 3))
-                .isGreaterThan(MigrationRollback.zxidFor(overflowed, 2));
-        assertThat(MigrationRollback.zxidFor(overflowed, 2))
-                .isGreaterThan(MigrationRollback.zxidFor(overflowed - 1, 2))
-                .isGreaterThan(overflowed);
-    }
-
-    @Test
     void aQuorumByOtherWeightsNeitherProposesNorFounds() {
         AcceptorState heavy = AcceptorState.first(1, Voters.decode("1@1*10,2@1*1,3@1*1"), 1, 7);
         AcceptorState second = AcceptorState.first(2, THREE, 1, 5);

@@ -1,8 +1,10 @@
 package io.paddock.cluster.faults;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The kinds of faults, with the range of their durations. */
 enum FaultKind {
@@ -121,5 +123,19 @@ enum FaultKind {
     /** Returns the longest duration. */
     int longestMs() {
         return longestMs;
+    }
+
+    /** Parses a list of faults. */
+    static List<FaultKind> kinds(String value) {
+        return Arrays.stream(value.split(",", -1))
+                .map(title -> named(title)
+                        .orElseThrow(() -> new UsageException(
+                                "unknown fault '" + title + "'; the faults are " + titles(List.of(values())))))
+                .toList();
+    }
+
+    /** Returns a list of faults as users write it. */
+    static String titles(List<FaultKind> kinds) {
+        return kinds.stream().map(FaultKind::title).collect(Collectors.joining(","));
     }
 }

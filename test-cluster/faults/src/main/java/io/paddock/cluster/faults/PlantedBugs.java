@@ -34,8 +34,8 @@ final class PlantedBugs {
         boolean isAllFound = true;
         for (PlantedBug bug : options.bugs()) {
             out.printf(Locale.ROOT, "%-22s %s%n", bug.title(), bug.meaning());
-            isAllFound &= find(
-                    bug, options.withFaults(SoakCommandLine.kinds(bug.faults())).withRecovery(RECOVERY_SECONDS), out);
+            isAllFound &=
+                    find(bug, options.withFaults(FaultKind.kinds(bug.faults())).withRecovery(RECOVERY_SECONDS), out);
         }
         return isAllFound;
     }

@@ -66,7 +66,7 @@ final class SoakCommandLine {
     private int skippedWaves;
 
     @Option(names = "--faults", paramLabel = "LIST", description = "only these faults, separated by commas (all)")
-    private String faults = titles(List.of(FaultKind.values()));
+    private String faults = FaultKind.titles(List.of(FaultKind.values()));
 
     @Option(names = "--pace", paramLabel = "N", description = "milliseconds between a client's requests" + DEFAULT)
     private int paceMs = DEFAULT_PACE_MS;
@@ -176,7 +176,7 @@ final class SoakCommandLine {
                 within("--seed", seed, 0, Integer.MAX_VALUE),
                 within("--waves", chosenWaves, 1, Integer.MAX_VALUE),
                 within("--skip-waves", skippedWaves, 0, chosenWaves - 1),
-                task == Task.STALL || task == Task.SATURATE ? List.of() : kinds(faults),
+                task == Task.STALL || task == Task.SATURATE ? List.of() : FaultKind.kinds(faults),
                 new Pace(Duration.ofMillis(within("--pace", chosenPaceMs, 1, PACE_MS_MAX))),
                 within("--recovery", recoverySeconds, 1, RECOVERY_SECONDS_MAX),
                 isIsolated ? Hosts.OWN : wanted,
@@ -256,20 +256,6 @@ final class SoakCommandLine {
             throw new UsageException(name + " needs a number from " + min + " to " + max + ", not " + number);
         }
         return number;
-    }
-
-    /** Parses a list of faults. */
-    static List<FaultKind> kinds(String value) {
-        return Arrays.stream(value.split(",", -1))
-                .map(title -> FaultKind.named(title)
-                        .orElseThrow(() -> new UsageException("unknown fault '" + title + "'; the faults are "
-                                + titles(List.of(FaultKind.values())))))
-                .toList();
-    }
-
-    /** Returns a list of faults as users write it. */
-    static String titles(List<FaultKind> kinds) {
-        return kinds.stream().map(FaultKind::title).collect(Collectors.joining(","));
     }
 
     private List<PlantedBug> bugs() {

@@ -157,7 +157,7 @@ record SoakOptions(
         }
         command += stalls.options();
         if (task != Task.STALL && faults.size() < FaultKind.values().length) {
-            command += " --faults " + SoakCommandLine.titles(faults);
+            command += " --faults " + FaultKind.titles(faults);
         }
         if (jvm == Jvm.QUICK_START) {
             command += " --quick-start";

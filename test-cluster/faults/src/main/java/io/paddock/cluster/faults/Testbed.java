@@ -26,7 +26,7 @@ public final class Testbed implements AutoCloseable {
     private static final int WAVES = 3;
 
     /** The same on every machine, so that a seed means the same schedule everywhere. */
-    private static final List<FaultKind> COMMON_FAULTS = SoakCommandLine.kinds(
+    private static final List<FaultKind> COMMON_FAULTS = FaultKind.kinds(
             "kill,kill-majority,kill-all,restart,pause,long-pause,isolate,halves,bridge,one-way,flapping,delay,loss,"
                     + "drop,client-pause,client-drop,wipe,slow-link");
 

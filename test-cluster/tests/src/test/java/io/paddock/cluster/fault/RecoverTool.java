@@ -28,7 +28,7 @@ public final class RecoverTool {
         command.addAll(List.of(
                 "-cp",
                 ServerKind.PADDOCK.classPath(),
-                "io.paddock.server.RecoverMain",
+                "io.paddock.server.tool.RecoverMain",
                 server.config().toString()));
         command.addAll(List.of(options));
         ChildCommand.Result result = ChildCommand.run(command);

@@ -85,7 +85,7 @@ record Machine(ServerProcess zooKeeper, ServerProcess paddock) {
 
     /** Runs a step of the migration, which must succeed. */
     void migrate(String step, String... options) throws IOException, InterruptedException {
-        List<String> program = new ArrayList<>(List.of("io.paddock.server.MigrateMain", step));
+        List<String> program = new ArrayList<>(List.of("io.paddock.server.tool.MigrateMain", step));
         program.addAll(List.of(options));
         ChildCommand.Result result = ChildCommand.run(paddock.toolCommand(program), TIMEOUT);
         Files.writeString(paddock.config().resolveSibling(step + ".log"), result.output());

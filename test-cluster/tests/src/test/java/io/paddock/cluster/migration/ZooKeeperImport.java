@@ -29,7 +29,7 @@ public final class ZooKeeperImport {
                         "-Djava.io.tmpdir=" + server.config().getParent(),
                         "-cp",
                         ServerKind.PADDOCK.classPath(),
-                        "io.paddock.server.ImportMain",
+                        "io.paddock.server.tool.ImportMain",
                         server.config().toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())

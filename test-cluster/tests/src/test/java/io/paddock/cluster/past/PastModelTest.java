@@ -245,7 +245,8 @@ final class PastModelTest {
         server.stop();
         List<String> before = files(server);
 
-        ChildCommand.Result result = ChildCommand.run(server.toolCommand(List.of("io.paddock.server.LogMain", "/m")));
+        ChildCommand.Result result =
+                ChildCommand.run(server.toolCommand(List.of("io.paddock.server.tool.LogMain", "/m")));
 
         assertThat(result.status()).as(result.output()).isZero();
         assertLog(result.output(), 0);

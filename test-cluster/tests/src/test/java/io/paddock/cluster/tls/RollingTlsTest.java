@@ -141,8 +141,8 @@ final class RollingTlsTest {
                 assertThat(peer.getInputStream().read()).isEqualTo(-1);
             }
             for (int id : List.of(1, 2)) {
-                var result =
-                        ChildCommand.run(ensemble.server(id).toolCommand(List.of("io.paddock.server.RecoverMain")));
+                var result = ChildCommand.run(
+                        ensemble.server(id).toolCommand(List.of("io.paddock.server.tool.RecoverMain")));
                 assertThat(result.output().lines())
                         .filteredOn(line -> line.matches("\\d.* (leading|serving) +member .*"))
                         .hasSize(3);

@@ -1,5 +1,0 @@
-/**
- * The command {@code paddock recover}: it compares the copies of all servers, and passes an operator's decision to the
- * local one. It runs in a process of its own, and leaves every change of data to that server's admission.
- */
-package io.paddock.server.ensemble.recover;
