@@ -64,7 +64,10 @@ run_tool() {
   split_properties "${JAVA_TOOL_OPTIONS:-}" "${JDK_JAVA_OPTIONS:-}" "${SERVER_JVMFLAGS:-}" "${JVMFLAGS:-}"
   if [ -s "$archive" ]; then GIVEN_OPTIONS+=("-XX:SharedArchiveFile=$archive" -Xlog:cds=off -Xlog:cds+dynamic=off); fi
   # Java reads these variables by itself. They may name another collector, or print into the output.
-  env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS "$JAVA" -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${GIVEN_OPTIONS[@]+"${GIVEN_OPTIONS[@]}"} \
+  # The tool gets them under other names, to find the settings in argument files.
+  PADDOCK_LAUNCH_JAVA_TOOL_OPTIONS=${JAVA_TOOL_OPTIONS:-} PADDOCK_LAUNCH_JDK_JAVA_OPTIONS=${JDK_JAVA_OPTIONS:-} \
+    SERVER_JVMFLAGS=${SERVER_JVMFLAGS:-} JVMFLAGS=${JVMFLAGS:-} \
+    env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS "$JAVA" -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${GIVEN_OPTIONS[@]+"${GIVEN_OPTIONS[@]}"} \
     ${TOOL_OPTIONS[@]+"${TOOL_OPTIONS[@]}"} -cp "$(server_class_path)" "io.paddock.server.tool.$class" "$@"
 }
 

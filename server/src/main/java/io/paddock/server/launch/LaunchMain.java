@@ -50,6 +50,11 @@ public final class LaunchMain {
         System.exit(run(arguments, System.getenv(), System.out, System.err));
     }
 
+    /** Returns the system properties that a server would get from the variables of this process. */
+    public static Map<String, String> serverProperties() {
+        return new Environment(System.getenv(), new LocalHost()).systemProperties();
+    }
+
     static int run(String[] arguments, Map<String, String> variables, PrintStream out, PrintStream err) {
         try {
             out.println(new LaunchMain(variables, err).answer(arguments[0], after(1, arguments)));

@@ -44,6 +44,7 @@ public final class LogMain {
         new ToolRunner("Cannot read the log: ").run(() -> {
             LogMain main = new LogMain();
             main.parse(List.of(arguments).iterator());
+            ToolRunner.adoptServerSettings();
             main.run();
         });
     }

@@ -33,6 +33,7 @@ public final class RecoverMain {
         new ToolRunner("Cannot recover: ").run(() -> {
             RecoverMain main = new RecoverMain();
             main.parse(List.of(arguments).iterator());
+            ToolRunner.adoptServerSettings();
             main.run();
         });
     }

@@ -1,6 +1,7 @@
 package io.paddock.server.tool;
 
 import io.paddock.server.config.ConfigException;
+import io.paddock.server.launch.LaunchMain;
 import io.paddock.server.process.Printable;
 import io.paddock.server.process.PrintableLog;
 import io.paddock.server.process.SystemErrors;
@@ -33,6 +34,15 @@ record ToolRunner(String failurePrefix) {
             report("the tool has failed", failed);
             System.exit(EXIT_FAILED);
         }
+    }
+
+    /** For a tool that the script starts without the server's files of options, which may name its heap and ports. */
+    static void adoptServerSettings() {
+        LaunchMain.serverProperties().forEach((name, value) -> {
+            if (name.matches("(zookeeper|paddock|jute|znode|readonlymode|java\\.security|javax)\\..*")) {
+                System.setProperty(name, value);
+            }
+        });
     }
 
     /** Ends the process at once, from any thread. */
