@@ -3,7 +3,10 @@
 #   prepare-folders.sh CONFIG
 # It creates a missing folder, and changes the owner of one that belongs to root and holds no data. It does so only once
 # for each folder: one that is missing later may be on a disk that is not mounted.
+# It fails only if the server's data has disappeared, and systemd then tries again. The server reports all other faults.
 set -euo pipefail
+status=0
+trap 'exit "$status"' EXIT
 # shellcheck source=bin/paddock-env.sh
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
 . "$PADDOCK_ROOT/bin/paddock-build.sh"
@@ -11,6 +14,8 @@ set -euo pipefail
 . "$PADDOCK_ROOT/bin/paddock-java-env.sh" "$1"
 
 known=${PADDOCK_ROOT%/usr/share/paddock}/var/lib/misc/paddock-folders
+# Names the data directory of the last start.
+used=${known%/*}/paddock-data
 # systemd sets USER to the unit's User=.
 user=${USER:-root}
 if [ "$user" = root ]; then user=paddock; fi
@@ -33,15 +38,39 @@ holds_no_data() {
   [ ! -e "$1" ] || { [ -d "$1" ] && [ -z "$(find "$1/" -mindepth 1 -maxdepth 1 ! -name myid ! -name lost+found)" ]; }
 }
 
+# Any file shows that the disk is there, such as the myid of a member that was wiped on purpose.
+has_files() {
+  [ -n "$(find "$1/" -xdev -name lost+found -prune -o ! -type d -print -quit 2>/dev/null)" ]
+}
+
+require_files() {
+  if has_files "$1"; then return; fi
+  printf '%s was in use, and is now missing or empty. Mount its disk. To start without its data, run: rm %q\n' "$1" "$used" >&2
+  status=1
+  exit
+}
+
+has_line() {
+  [ -f "$1" ] && grep -q -x -F -- "$2" "$1"
+}
+
 find_java
 find_server_jar
+folders=$(launcher directories "$1" 2>/dev/null)
+data=${folders%%$'\n'*}
+if has_line "$used" "$data"; then
+  while IFS= read -r folder; do
+    # The server notes its dataLogDir in that file. It can serve without its backups.
+    if [ "$folder" = "$data" ] || has_line "$data/log-directory" "$folder"; then require_files "$folder"; fi
+  done <<<"$folders"
+fi
 # Parents come first.
-folders=$(launcher directories "$1" 2>/dev/null | LC_ALL=C sort) || exit 0
+folders=$(LC_ALL=C sort <<<"$folders")
 mkdir -p "${known%/*}"
 touch "$known"
 while IFS= read -r folder; do
   is_new=
-  grep -q -x -F -- "$folder" "$known" || is_new=yes
+  has_line "$known" "$folder" || is_new=yes
   if holds_no_data "$folder" && is_controlled_by_root "$folder" && is_controlled_by_root "$(readlink -m "$folder")"; then
     if [ -z "$is_new" ]; then
       printf '%s was in use, and is now missing or empty. Mount its disk. To start without its data, run: %s\n' \
@@ -53,3 +82,6 @@ while IFS= read -r folder; do
   fi
   if [ -n "$is_new" ] && [ -d "$folder" ]; then printf '%s\n' "$folder" >>"$known"; fi
 done <<<"$folders"
+# The start script creates this file too, but it may fail before that.
+has_files "$data" || setpriv --reuid="$user" --regid="$(id -g "$user")" --init-groups touch "$data/paddock.lock" 2>/dev/null
+has_line "$used" "$data" || printf '%s\n' "$data" >"$used"

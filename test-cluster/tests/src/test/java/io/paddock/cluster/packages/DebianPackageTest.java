@@ -140,10 +140,46 @@ final class DebianPackageTest {
         Path data = root.resolve("mnt/disk/data");
         configure(data);
         prepareFolders();
-        Files.delete(data);
+        Files.move(data, root.resolve("unmounted"));
+        Files.delete(root.resolve("var/lib/misc/paddock-data"));
 
         assertThat(prepareFolders()).contains(data + " was in use, and is now missing or empty. Mount its disk.");
         assertThat(data).doesNotExist();
+    }
+
+    @Test
+    void anEmptyMountPointEndsTheStartButAWipedMemberStarts() throws Exception {
+        assumeRoot();
+        Path data = root.resolve("mnt/late");
+        configure(data);
+        prepareFolders();
+        Files.delete(data.resolve("paddock.lock"));
+
+        assertThatTheStartWaitsFor(data);
+
+        Files.writeString(data.resolve("myid"), "1");
+        prepareFolders();
+    }
+
+    @Test
+    void anEmptyLogDirectoryEndsTheStartOnlyAfterTheServerHasUsedIt() throws Exception {
+        assumeRoot();
+        Path data = root.resolve("mnt/store");
+        Path log = root.resolve("mnt/log");
+        Files.writeString(root.resolve("etc/paddock/zoo.cfg"), "dataDir=" + data + "\ndataLogDir=" + log);
+        prepareFolders();
+        prepareFolders();
+
+        Files.writeString(data.resolve("log-directory"), log + "\n");
+
+        assertThatTheStartWaitsFor(log);
+    }
+
+    private static void assertThatTheStartWaitsFor(Path directory) throws Exception {
+        ChildCommand.Result result = ChildCommand.run(command("ExecStartPre"), TIMEOUT);
+        assertThat(result.output()).contains(directory + " was in use");
+        assertThat(result.status()).isOne();
+        assertThat(root.resolve(UNIT)).content().contains("ExecStartPre=+/");
     }
 
     @Test
