@@ -221,6 +221,11 @@
                   <conffile>true</conffile>
                 </data>
                 <data>
+                  <src>${project.basedir}/src/deb/tmpfiles.conf</src>
+                  <dst>/usr/lib/tmpfiles.d/paddock.conf</dst>
+                  <type>file</type>
+                </data>
+                <data>
                   <src>${project.basedir}/src/deb/paddock.service</src>
                   <dst>/lib/systemd/system/paddock.service</dst>
                   <type>file</type>

@@ -35,7 +35,7 @@ public record EmptyStartGuard(Path notes) {
     private static final int SYSTEM_USER_ID_MAX = 999;
     private static final int NOTE_BYTES_MAX = 10_000;
 
-    /** Returns the guard whose notes survive a reboot. */
+    /** Returns the guard whose notes survive a reboot. The package's tmpfiles.d entry keeps systemd from deleting them. */
     public static EmptyStartGuard ofThisMachine() {
         return new EmptyStartGuard(Path.of("/var/tmp"));
     }

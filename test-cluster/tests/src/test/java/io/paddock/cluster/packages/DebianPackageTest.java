@@ -183,6 +183,20 @@ final class DebianPackageTest {
     }
 
     @Test
+    void systemdsCleanupKeepsTheNoteOfAMigration(@TempDir Path temporary) throws Exception {
+        Clients.require("systemd-tmpfiles", List.of("systemd-tmpfiles", "--version"));
+        Path note = Files.createFile(temporary.resolve("paddock-migration-1"));
+        Path other = Files.createFile(temporary.resolve("other"));
+        String rules = "d /var/tmp - - - 0\n" + Files.readString(root.resolve("usr/lib/tmpfiles.d/paddock.conf"));
+        Path file = Files.writeString(root.resolve("cleanup.conf"), rules.replace("/var/tmp", temporary.toString()));
+
+        succeed(List.of("systemd-tmpfiles", "--clean", file.toString()));
+
+        assertThat(note).exists();
+        assertThat(other).doesNotExist();
+    }
+
+    @Test
     void aLinkOfTheServicesUserDoesNotGiveItAFolderOfRoot() throws Exception {
         assumeRoot();
         Path system = Files.createDirectories(root.resolve("etc/cron.d"));
