@@ -101,6 +101,16 @@ groups:
           action: The log has the reason, after "could not save a backup".
           docs: docs/operate/backups.md#scheduled-backups
 
+      # 30 days before the end, or in the last quarter of a short life, when an automatic renewal is overdue.
+      - alert: PaddockCertificateExpires
+        expr: certificate_left_seconds < clamp_max(certificate_lifetime_seconds / 4, 30 * 86400)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} has {{ $value | humanizeDuration }} left"
+          action: Renew it or that of its issuer. Restart the server unless it reloads its certificates.
+          docs: docs/operate/security.md
+
       - alert: PaddockRefusesConnections
         expr: increase(connection_rejected[5m]) > 0
         labels: {severity: warning}

@@ -19,3 +19,20 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 23m
         exp_samples: [{labels: '{alertname="PaddockAbsent"}', value: 1}]
+  # Certificates for a year with 29 and 31 days left, one for a day at its half, an expired one, and no TLS.
+  - interval: 1m
+    input_series:
+      - {series: 'certificate_left_seconds{job="paddock", instance="soon"}', values: 2505600+0x10}
+      - {series: 'certificate_lifetime_seconds{job="paddock", instance="soon"}', values: 31536000+0x10}
+      - {series: 'certificate_left_seconds{job="paddock", instance="later"}', values: 2678400+0x10}
+      - {series: 'certificate_lifetime_seconds{job="paddock", instance="later"}', values: 31536000+0x10}
+      - {series: 'certificate_left_seconds{job="paddock", instance="daily"}', values: 43200+0x10}
+      - {series: 'certificate_lifetime_seconds{job="paddock", instance="daily"}', values: 86400+0x10}
+      - {series: 'certificate_left_seconds{job="paddock", instance="expired"}', values: -60+0x10}
+      - {series: 'certificate_lifetime_seconds{job="paddock", instance="expired"}', values: 86400+0x10}
+      - {series: 'certificate_left_seconds{job="paddock", instance="plain"}', values: 0+0x10}
+      - {series: 'certificate_lifetime_seconds{job="paddock", instance="plain"}', values: 0+0x10}
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="PaddockCertificateExpires", alertstate="firing"})
+        eval_time: 10m
+        exp_samples: [{labels: '{instance="soon"}', value: 1}, {labels: '{instance="expired"}', value: 1}]

@@ -284,6 +284,7 @@ public final class PaddockServer implements AutoCloseable {
                 replicated.configNode(),
                 data,
                 services.backups(),
+                keys,
                 services::isPurging,
                 replicated.changes());
         if (!config.ensemble().isStandalone()) {
@@ -364,7 +365,7 @@ public final class PaddockServer implements AutoCloseable {
         ports.operators().serve(status, statistics);
         ServerFigures figures = listeners
                 .services()
-                .figures(status, statistics, keys, listeners.gate().refusals());
+                .figures(status, statistics, listeners.gate().refusals());
         Overview overview = listeners.services().overview(status, figures, statistics.samples(), timer);
         replicated.changes().ifPresent(feed -> ports.operators().serveApi(listeners.gate(), feed, overview, published));
         ports.operators()

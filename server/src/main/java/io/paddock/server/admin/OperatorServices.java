@@ -66,7 +66,6 @@ import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.wire.ReservedRequest;
-import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.Backups;
 import io.paddock.server.storage.backup.Series;
@@ -329,14 +328,13 @@ public final class OperatorServices implements AutoCloseable {
     }
 
     /** Creates the figures of this server, for operators here and at other servers. */
-    public ServerFigures figures(
-            LiveStatus status, ServerStatistics statistics, KeyFiles keys, RefusedClients refusals) {
+    public ServerFigures figures(LiveStatus status, ServerStatistics statistics, RefusedClients refusals) {
         List<Path> folders = List.of(
                 status.config().storage().dataDir(), status.config().storage().dataLogDir());
         return new ServerFigures(
                 status,
                 statistics,
-                new OwnCondition(folders, statistics, backups, keys, refusals),
+                new OwnCondition(folders, statistics, backups, refusals),
                 growth()::spareBytes,
                 measuring);
     }

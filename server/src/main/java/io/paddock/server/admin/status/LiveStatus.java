@@ -28,6 +28,7 @@ import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.Backups;
 import io.paddock.server.storage.changes.ChangeFeed;
@@ -45,6 +46,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -79,6 +83,7 @@ public final class LiveStatus implements ServerStatus {
     private final ConfigNode ensemble;
     private final DataDirectory data;
     private final Backups backups;
+    private final KeyFiles keys;
     private final BooleanSupplier isPurging;
     private final Optional<ChangeFeed> changes;
     private final SessionDuties sessions;
@@ -95,6 +100,7 @@ public final class LiveStatus implements ServerStatus {
             ConfigNode ensemble,
             DataDirectory data,
             Backups backups,
+            KeyFiles keys,
             BooleanSupplier isPurging,
             Optional<ChangeFeed> changes) {
         this.sessions = replication.sessions();
@@ -110,6 +116,7 @@ public final class LiveStatus implements ServerStatus {
         this.past = replication.past();
         this.data = data;
         this.backups = backups;
+        this.keys = keys;
         this.isPurging = isPurging;
         this.changes = changes;
     }
@@ -440,7 +447,7 @@ public final class LiveStatus implements ServerStatus {
     /** Returns the statistics that are also metrics. May wait for the disk. */
     ServerStats gauges() {
         io.paddock.raft.RaftStatus status = raft.status();
-        Map<Stat, Long> numbers = new EnumMap<>(Stat.class);
+        Map<Stat, Long> numbers = new EnumMap<>(certificateGauges(keys, Instant.now()));
         ObjLongConsumer<Stat> gauge = numbers::put;
         gauge.accept(Stat.DATA_DIR_BYTES, bytesBelow(data.root()));
         gauge.accept(Stat.DATA_DIR_FREE_BYTES, data.root().toFile().getUsableSpace());
@@ -487,6 +494,20 @@ public final class LiveStatus implements ServerStatus {
         Map<Integer, Long> lags = new HashMap<>();
         status.peers().forEach(peer -> lags.put(peer.id(), status.lastIndex() - peer.matchIndex()));
         return ServerStats.of(numbers, lags);
+    }
+
+    static Map<Stat, Long> certificateGauges(KeyFiles keys, Instant now) {
+        Optional<X509Certificate> first = keys.firstToExpire();
+        if (first.isEmpty()) {
+            return Map.of(Stat.CERTIFICATE_LEFT_SECONDS, 0L, Stat.CERTIFICATE_LIFETIME_SECONDS, 0L);
+        }
+        Instant begin = first.get().getNotBefore().toInstant();
+        Instant end = first.get().getNotAfter().toInstant();
+        return Map.of(
+                Stat.CERTIFICATE_BEGIN_MS, begin.toEpochMilli(),
+                Stat.CERTIFICATE_END_MS, end.toEpochMilli(),
+                Stat.CERTIFICATE_LEFT_SECONDS, Duration.between(now, end).toSeconds(),
+                Stat.CERTIFICATE_LIFETIME_SECONDS, Duration.between(begin, end).toSeconds());
     }
 
     @Override

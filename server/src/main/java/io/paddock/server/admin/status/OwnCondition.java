@@ -8,7 +8,6 @@ import io.paddock.server.ensemble.protocol.Stat;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Summary;
 import io.paddock.server.metrics.Timing;
-import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.backup.Backups;
 import java.io.File;
 import java.io.IOException;
@@ -35,7 +34,6 @@ public final class OwnCondition {
     private final List<Path> folders;
     private final Summary fsyncs;
     private final Backups backups;
-    private final KeyFiles keys;
     private final RefusedClients refusals;
 
     /** Two earlier readings of the flushes, half a minute apart. */
@@ -48,12 +46,10 @@ public final class OwnCondition {
     private record Flushes(long nanos, long count, long sumMs) {}
 
     /** @param folders those of the store and the log */
-    public OwnCondition(
-            List<Path> folders, ServerStatistics statistics, Backups backups, KeyFiles keys, RefusedClients refusals) {
+    public OwnCondition(List<Path> folders, ServerStatistics statistics, Backups backups, RefusedClients refusals) {
         this.folders = List.copyOf(folders);
         this.fsyncs = statistics.summary(Timing.FSYNC_TIME);
         this.backups = backups;
-        this.keys = keys;
         this.refusals = refusals;
     }
 
@@ -74,14 +70,6 @@ public final class OwnCondition {
             found.put(Stat.FSYNC_MS, slowMs);
         }
         measureBackups(found);
-        keys.firstToExpire().ifPresent(certificate -> {
-            found.put(
-                    Stat.CERTIFICATE_BEGIN_MS,
-                    certificate.getNotBefore().toInstant().toEpochMilli());
-            found.put(
-                    Stat.CERTIFICATE_END_MS,
-                    certificate.getNotAfter().toInstant().toEpochMilli());
-        });
         double used = (double) gauges.get(Stat.CLIENT_MEMORY_BYTES).orElseThrow()
                 / gauges.get(Stat.CLIENT_MEMORY_BYTES_MAX).orElseThrow();
         found.put(Stat.CLIENT_MEMORY_PERCENT, Math.round(100 * used));

@@ -75,6 +75,9 @@ public enum Stat {
     CHANGE_FEED_OLDEST_ZXID("", "change_feed_oldest_zxid"),
     CHANGE_FEED_READERS("", "change_feed_readers"),
 
+    /** The remaining and the whole validity of the certificate that expires first. Both are 0 without TLS. */
+    CERTIFICATE_LEFT_SECONDS("", "certificate_left_seconds"),
+    CERTIFICATE_LIFETIME_SECONDS("", "certificate_lifetime_seconds"),
     /** The validity of the certificate that expires first, in ms since 1970. */
     CERTIFICATE_BEGIN_MS("condition.certificate_begin_ms", ""),
     CERTIFICATE_END_MS("condition.certificate_end_ms", "");

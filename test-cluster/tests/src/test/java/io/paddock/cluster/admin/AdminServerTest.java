@@ -317,7 +317,7 @@ final class AdminServerTest {
     }
 
     @Test
-    void alertsFireWhenPodsAreGone() throws Exception {
+    void alertsFireWhenPodsAreGoneOrCertificatesExpire() throws Exception {
         String promtool =
                 Path.of(Prometheus.program()).resolveSibling("promtool").toString();
         Clients.require("promtool", List.of(promtool, "--version"));
