@@ -2,6 +2,7 @@ package io.paddock.server.launch;
 
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.process.JavaCommand;
+import io.paddock.server.process.MemoryGroup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -99,12 +100,11 @@ record ContainerJvm(Environment environment, Host host, List<String> warnings) {
                         .map(Long::valueOf)
                         .orElse(Long.MAX_VALUE)
                 >> 10;
-        String group = find("/proc/self/cgroup", "0::(.*)").orElse("");
-        long limit = machine;
-        for (String file : List.of("/memory.max", "/memory/memory.limit_in_bytes", group + "/memory.max")) {
+        long limit = Math.min(machine, host.memoryBytes() >> 20);
+        for (MemoryGroup group : MemoryGroup.withParents(textOf(MemoryGroup.MEMBERSHIP))) {
             limit = Math.min(
                     limit,
-                    find("/sys/fs/cgroup" + file, "([0-9]{1,18})")
+                    find(group.limit().toString(), "([0-9]{1,18})")
                             .map(bytes -> Long.parseLong(bytes) >> 20)
                             .orElse(limit));
         }
@@ -112,11 +112,14 @@ record ContainerJvm(Environment environment, Host host, List<String> warnings) {
     }
 
     private Optional<String> find(String file, String line) throws ConfigException {
-        String text = host.exists(Path.of(file)) ? host.read(Path.of(file)).orElse("") : "";
         return Pattern.compile("(?m)^" + line + "$")
-                .matcher(text)
+                .matcher(textOf(file))
                 .results()
                 .map(match -> match.group(1))
                 .findFirst();
+    }
+
+    private String textOf(String file) throws ConfigException {
+        return host.exists(Path.of(file)) ? host.read(Path.of(file)).orElse("") : "";
     }
 }

@@ -30,6 +30,9 @@ interface Host extends ConfigEnvironment.TextFiles {
     /** Returns the number of CPUs, within a container's quota. */
     int cpuCount();
 
+    /** Returns the memory within a container's limit. Java finds that wherever it is mounted, but may miss those of parents. */
+    long memoryBytes();
+
     int javaRelease();
 
     boolean isLinux();

@@ -1,10 +1,12 @@
 package io.paddock.server.launch;
 
+import com.sun.management.OperatingSystemMXBean;
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.textfile.TextFile;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,6 +121,13 @@ final class LocalHost implements Host {
     @Override
     public int cpuCount() {
         return Runtime.getRuntime().availableProcessors();
+    }
+
+    @Override
+    public long memoryBytes() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? system.getTotalMemorySize()
+                : Long.MAX_VALUE;
     }
 
     @Override

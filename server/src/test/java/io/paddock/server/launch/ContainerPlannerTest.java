@@ -217,6 +217,19 @@ final class ContainerPlannerTest {
         assertThat(plan.files()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0::/a/b, a/b/memory.max", "0::/a/b, a/memory.max", "4:memory:/a/b, memory/a/memory.limit_in_bytes"})
+    void theHeapFitsTheLimitOfEachGroupAboveTheProcess(String membership, String file) throws Exception {
+        host.file("/proc/self/cgroup", membership).file("/sys/fs/cgroup/" + file, (500 << 20) + "\n");
+
+        assertThat(host.containerPlan().variables()).containsEntry("ZK_SERVER_HEAP", "200");
+    }
+
+    @Test
+    void theHeapFitsALimitThatOnlyJavaFinds() throws Exception {
+        assertThat(host.withMemory(500 << 20).containerPlan().variables()).containsEntry("ZK_SERVER_HEAP", "200");
+    }
+
     @Test
     void aContainerThatReplacesZooKeepersUsesItsWholeMemory() throws Exception {
         host.with("PADDOCK_MIGRATE=yes /data/version-2/log.1").file("/sys/fs/cgroup/memory.max", (2L << 30) + "\n");

@@ -30,6 +30,7 @@ final class InMemoryHost implements Host {
     private final Map<String, String> variables = new TreeMap<>(Map.of("PADDOCK_ROOT", "/paddock"));
     private final Set<Path> readOnly = new HashSet<>();
     private int cpuCount = 8;
+    private long memoryBytes = Long.MAX_VALUE;
     private boolean isLinux = true;
 
     InMemoryHost() {
@@ -69,6 +70,11 @@ final class InMemoryHost implements Host {
 
     InMemoryHost withCpus(int count) {
         cpuCount = count;
+        return this;
+    }
+
+    InMemoryHost withMemory(long bytes) {
+        memoryBytes = bytes;
         return this;
     }
 
@@ -136,6 +142,11 @@ final class InMemoryHost implements Host {
     @Override
     public int cpuCount() {
         return cpuCount;
+    }
+
+    @Override
+    public long memoryBytes() {
+        return memoryBytes;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.paddock.server.tool.migrate;
 
+import io.paddock.server.process.MemoryGroup;
 import io.paddock.server.tool.migrate.MigrationCheck.Finding;
 import io.paddock.server.tool.migrate.MigrationCheck.Level;
 import java.io.IOException;
@@ -19,15 +20,16 @@ record FreeMemory(Path root) {
 
     /** Heap and cache fill only with use, so exceeding the free memory with them is a risk and no certain failure. */
     Finding compareWith(long heapAndCacheBytes) throws IOException {
-        Optional<Long> availableKib = number("proc/meminfo", "MemAvailable:");
+        Optional<Long> availableKib = number(Path.of("/proc/meminfo"), "MemAvailable:");
         if (availableKib.isEmpty()) {
             return new Finding(Level.CHANGES, "cannot see how much memory is free next to ZooKeeper");
         }
-        long inContainer = Math.min(
-                leftIn("sys/fs/cgroup/", "memory.max", "memory.current"),
-                leftIn("sys/fs/cgroup/memory/", "memory.limit_in_bytes", "memory.usage_in_bytes"));
+        long inContainer = Long.MAX_VALUE;
+        for (MemoryGroup group : MemoryGroup.withParents(textOf(Path.of(MemoryGroup.MEMBERSHIP)))) {
+            inContainer = Math.min(inContainer, leftIn(group));
+        }
         // This process ends before the server starts.
-        long own = number("proc/self/status", "RssAnon:").orElse(0L) << 10;
+        long own = number(Path.of("/proc/self/status"), "RssAnon:").orElse(0L) << 10;
         long free = Math.min(availableKib.get() << 10, inContainer) + own;
         long needed = BASE_BYTES + heapAndCacheBytes;
         String text = "Paddock may use " + (needed >> 20) + " MB of memory, and " + (free >> 20) + " MB are free";
@@ -39,22 +41,28 @@ record FreeMemory(Path root) {
                 text + ", so the kernel may kill it or ZooKeeper: lower PADDOCK_HEAP, or free some memory");
     }
 
-    private long leftIn(String group, String limitFile, String usageFile) throws IOException {
-        Optional<Long> limit = number(group + limitFile, "");
-        long cached = number(group + "memory.stat", "inactive_file").orElse(0L)
-                + number(group + "memory.stat", "active_file").orElse(0L);
+    private long leftIn(MemoryGroup group) throws IOException {
+        Optional<Long> limit = number(group.limit(), "");
+        long cached = number(group.statistics(), group.totalPrefix() + "inactive_file")
+                        .orElse(0L)
+                + number(group.statistics(), group.totalPrefix() + "active_file")
+                        .orElse(0L);
         return limit.isEmpty()
                 ? Long.MAX_VALUE
-                : limit.get() - number(group + usageFile, "").orElse(0L) + cached;
+                : limit.get() - number(group.usage(), "").orElse(0L) + cached;
     }
 
     /** A number of 19 digits stands for no limit. */
-    private Optional<Long> number(String name, String label) throws IOException {
-        Path file = root.resolve(name);
+    private Optional<Long> number(Path file, String label) throws IOException {
         return Pattern.compile("(?m)^" + label + "\\s*(\\d{1,18})\\b")
-                .matcher(Files.isReadable(file) ? Files.readString(file) : "")
+                .matcher(textOf(file))
                 .results()
                 .map(match -> Long.valueOf(match.group(1)))
                 .findFirst();
+    }
+
+    private String textOf(Path absolute) throws IOException {
+        Path file = Path.of(root.toString(), absolute.toString());
+        return Files.isReadable(file) ? Files.readString(file) : "";
     }
 }

@@ -118,4 +118,16 @@ class SettingsComparisonTest {
 
         assertThat(new FreeMemory(root).compareWith(1 << 30).level()).isEqualTo(level);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0::/a/b, a/b/memory.max", "0::/a/b, a/memory.max", "4:memory:/a/b, memory/a/memory.limit_in_bytes"})
+    void theLimitOfAUnitOrItsSliceCounts(String membership, String file, @TempDir Path root) throws IOException {
+        Files.writeString(Files.createDirectories(root.resolve("proc/self")).resolve("cgroup"), membership);
+        Files.writeString(root.resolve("proc/meminfo"), "MemAvailable: 4000000 kB");
+        Path limit = root.resolve("sys/fs/cgroup").resolve(file);
+        Files.createDirectories(limit.getParent());
+        Files.writeString(limit, "100000000");
+
+        assertThat(new FreeMemory(root).compareWith(1 << 30).level()).isEqualTo(Level.PREVENTS);
+    }
 }
