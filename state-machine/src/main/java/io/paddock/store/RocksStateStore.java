@@ -393,8 +393,12 @@ final class RocksStateStore implements Disk {
 
     @Override
     public boolean hasFlushed() {
-        return guard.use("ask", () -> {
+        return guard.use("flush or compact", () -> {
             if (database.getLongProperty("rocksdb.background-errors") > 0) {
+                // If the error has stopped RocksDB, it rejects even an empty write with the system's reason.
+                try (WriteBatch nothing = new WriteBatch()) {
+                    database.write(options.writeOptions(), nothing);
+                }
                 throw new StoreException(
                         "RocksDB failed to flush or compact in " + directory + "; the file LOG there has details");
             }

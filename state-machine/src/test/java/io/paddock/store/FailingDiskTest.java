@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.tree.Bytes;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -151,6 +153,16 @@ final class FailingDiskTest {
         apply.shutdown();
         assertThat(store.statistics().pendingBytes()).isLessThan(3000);
         assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void aFailedFlushNamesTheReasonOfTheSystem() throws IOException {
+        Files.move(directory, checkpoints.resolve("moved"));
+        publish("/unflushed");
+
+        assertThatThrownBy(store::flush).isInstanceOf(RuntimeException.class);
+
+        assertThatThrownBy(disk::hasFlushed).hasMessageContaining("No such file or directory");
     }
 
     @Test

@@ -104,6 +104,14 @@ public final class SystemErrors {
 
     private static String remedy(Refusal refusal, Throwable cause, String text) {
         String user = System.getProperty("user.name");
+        if (refusal == Refusal.NO_SPACE
+                && file(cause, text)
+                        .map(Path::getParent)
+                        .flatMap(Inodes::of)
+                        .filter(Inodes::areUsedUp)
+                        .isPresent()) {
+            return "The disk has no inodes left (df -i): delete files of other programs, and start the server again";
+        }
         if (refusal != Refusal.PERMISSION) {
             return String.format(Locale.ROOT, refusal.remedy, user);
         }

@@ -4,6 +4,7 @@ import io.paddock.server.admin.health.Problem.Severity;
 import io.paddock.server.client.Refusal;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.Stat;
+import io.paddock.server.process.Inodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ final class ServerCheck {
     private static final long DISK_LOW_BYTES = 2L << 30;
     private static final long DISK_FULL_BYTES = 256L << 20;
 
+    private static final long DISK_LOW_INODES = 10_000;
     /** A small disk is low only below this part of its size. */
     private static final int DISK_LOW_PARTS = 5;
 
@@ -55,6 +57,7 @@ final class ServerCheck {
         ServerCheck check = new ServerCheck(server);
         check.membership(othersServe);
         check.disk();
+        check.inodes();
         check.past();
         check.backups();
         check.certificate(now);
@@ -150,6 +153,19 @@ final class ServerCheck {
                     "past-short",
                     "The past of server " + server.id() + " is shorter than `paddock.pastHours`.",
                     "Its log has the reason. Free disk space, or raise `paddock.pastBytesMax`.");
+        }
+    }
+
+    private void inodes() {
+        Inodes inodes = new Inodes(
+                stats.get(Stat.DISK_FREE_INODES).orElse(Long.MAX_VALUE),
+                stats.get(Stat.DISK_INODES).orElse(Long.MAX_VALUE));
+        if (inodes.areUsedUp() || inodes.free() < Math.min(DISK_LOW_INODES, inodes.total() / DISK_LOW_PARTS)) {
+            add(
+                    inodes.areUsedUp() ? Severity.CRITICAL : Severity.WARNING,
+                    "disk-full",
+                    "The disk of server " + server.id() + " has only " + inodes.free() + " inodes left.",
+                    "Delete files of other programs, or enlarge the disk. A server stops when it cannot create a file.");
         }
     }
 

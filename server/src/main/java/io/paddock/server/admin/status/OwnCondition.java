@@ -8,6 +8,7 @@ import io.paddock.server.ensemble.protocol.Stat;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Summary;
 import io.paddock.server.metrics.Timing;
+import io.paddock.server.process.Inodes;
 import io.paddock.server.storage.backup.Backups;
 import java.io.File;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -28,6 +30,8 @@ public final class OwnCondition {
     private static final Duration REFUSALS_WITHIN = Duration.ofMinutes(5);
     private static final long FSYNC_STEP_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** Each count starts a process. */
+    private static final long INODES_STEP_NANOS = TimeUnit.SECONDS.toNanos(30);
     /** A few slow flushes on an idle server prove nothing. */
     private static final int FSYNCS_MIN = 10;
 
@@ -42,6 +46,9 @@ public final class OwnCondition {
 
     @GuardedBy("this")
     private Flushes newer = older;
+
+    private volatile Optional<Inodes> inodes = Optional.empty();
+    private volatile long inodesNanos = System.nanoTime();
 
     private record Flushes(long nanos, long count, long sumMs) {}
 
@@ -63,6 +70,10 @@ public final class OwnCondition {
                     found.put(Stat.DISK_FREE_BYTES, disk.getUsableSpace());
                     found.put(Stat.DISK_BYTES, disk.getTotalSpace());
                 });
+        recentInodes().ifPresent(disk -> {
+            found.put(Stat.DISK_FREE_INODES, disk.free());
+            found.put(Stat.DISK_INODES, disk.total());
+        });
         recentFsyncMs().ifPresent(ms -> found.put(Stat.FSYNC_MS, ms));
         // A very slow disk completes too few fsyncs for an average, and earlier quick ones outnumber them.
         long slowMs = gauges.get(Stat.SLOW_FSYNC_MS).orElseThrow();
@@ -78,6 +89,17 @@ public final class OwnCondition {
 
     List<String> recentRefusals() {
         return refusals.within(REFUSALS_WITHIN).stream().map(Refusal::name).toList();
+    }
+
+    private Optional<Inodes> recentInodes() {
+        if (System.nanoTime() - inodesNanos >= INODES_STEP_NANOS) {
+            inodesNanos = System.nanoTime();
+            inodes = folders.stream()
+                    .distinct()
+                    .flatMap(directory -> Inodes.of(directory).stream())
+                    .min(Comparator.comparingLong(Inodes::free));
+        }
+        return inodes;
     }
 
     private synchronized OptionalLong recentFsyncMs() {

@@ -48,6 +48,9 @@ public enum Stat {
     /** The free space and the size of the disk that is fuller, of those with the store and with the log. */
     DISK_FREE_BYTES("condition.disk_free_bytes", ""),
     DISK_BYTES("condition.disk_bytes", ""),
+    /** The inodes of the disk that has fewer left. Missing if they are unknown or have no limit. */
+    DISK_FREE_INODES("condition.disk_free_inodes", ""),
+    DISK_INODES("condition.disk_inodes", ""),
     /** The free space beyond the reserve; negative if a disk is nearly full. Other servers reject growth by it. */
     DISK_SPARE_BYTES("condition.disk_spare_bytes", "disk_spare_bytes"),
     DISK_REJECTS_GROWTH("", "disk_rejects_growth"),
