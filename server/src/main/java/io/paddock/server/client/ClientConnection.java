@@ -238,7 +238,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (flow.pauseIfThrottled()) {
             return false;
         }
-        int taken = pipeline.take(traffic.throttler().throttled(arrived));
+        int taken = pipeline.take(traffic.throttler().throttled(arrived, dialect));
         arrived.subList(0, taken).clear();
         flow.pauseIfServerIsFull();
         return arrived.isEmpty() && !flow.isPaused();

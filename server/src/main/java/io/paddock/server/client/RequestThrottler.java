@@ -7,6 +7,7 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.Dialect;
 import io.paddock.server.request.wire.OpCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,23 +92,24 @@ public final class RequestThrottler {
     }
 
     /** Returns the requests, with refusals in place of those that have waited too long. */
-    List<PendingRequest> throttled(List<PendingRequest> arrived) {
+    List<PendingRequest> throttled(List<PendingRequest> arrived, Dialect dialect) {
         if (!isEnabled()) {
             return arrived;
         }
         List<PendingRequest> requests = new ArrayList<>(arrived.size());
         long now = System.nanoTime();
         for (PendingRequest request : arrived) {
-            Call call = callOf(request, now);
+            Call call = callOf(request, dialect, now);
             requests.add(call.equals(request.call()) ? request : request.withCall(call));
         }
         return requests;
     }
 
-    /** Returns the call of a request, or a refusal if the request has waited too long. */
-    Call callOf(PendingRequest request, long nowNanos) {
+    /** Returns the call of a request, or a refusal if the request has waited too long and its client can retry it. */
+    Call callOf(PendingRequest request, Dialect dialect, long nowNanos) {
         statistics.measured(Timing.REQUEST_THROTTLE_QUEUE_TIME, Math.max(0, ageMs(request, nowNanos)));
         boolean isThrottled = settings.operationWaitMs() > 0
+                && dialect.knowsThrottledOp()
                 && isThrottlable(request.opCode())
                 && ageMs(request, nowNanos) > settings.operationWaitMs();
         if (!isThrottled) {

@@ -2,6 +2,8 @@ package io.paddock.server.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.config.RequestThrottle;
@@ -9,7 +11,11 @@ import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.Dialect;
+import io.paddock.server.request.wire.Handshake;
+import io.paddock.server.request.wire.KeeperExtensions;
 import io.paddock.server.request.wire.OpCode;
+import io.paddock.server.request.wire.Outbox;
 import io.paddock.server.request.write.ServerRequester;
 import io.paddock.session.Owner;
 import io.paddock.tree.Bytes;
@@ -21,6 +27,11 @@ class RequestThrottlerTest {
     private static final int SESSION_MS = 1000;
 
     private final ServerStatistics statistics = new ServerStatistics();
+    private final Dialect dialect = new Dialect(
+            new KeeperExtensions(true, false, () -> 1),
+            new Outbox(UnpooledByteBufAllocator.DEFAULT, new MemoryBudget(1 << 20)),
+            counter -> {},
+            () -> {});
     private final PendingRequest write = request(OpCode.SYNC, new Call.Sync(Bytes.NULL));
     private final PendingRequest close = request(OpCode.CLOSE_SESSION, new Call.Write(new Command.CloseSession()));
 
@@ -37,10 +48,10 @@ class RequestThrottlerTest {
     void aRequestThatWaitedTooLongIsRefusedUnlessItClosesTheSession() {
         RequestThrottler throttler = throttler(3, false, 50);
 
-        assertThat(throttler.callOf(write, later(write, 50))).isEqualTo(write.call());
-        assertThat(throttler.callOf(write, later(write, 51)))
+        assertThat(throttler.callOf(write, dialect, later(write, 50))).isEqualTo(write.call());
+        assertThat(throttler.callOf(write, dialect, later(write, 51)))
                 .isEqualTo(new Call.Refused(ErrorCode.THROTTLED_OP, false));
-        assertThat(throttler.callOf(close, later(close, 1_000_000))).isEqualTo(close.call());
+        assertThat(throttler.callOf(close, dialect, later(close, 1_000_000))).isEqualTo(close.call());
         assertThat(statistics.counted(Counter.THROTTLED_OPS)).isEqualTo(1);
     }
 
@@ -55,6 +66,14 @@ class RequestThrottlerTest {
         assertThat(throttler.isAnyStale(List.of(close), SESSION_MS, later(close, 1_000_000)))
                 .isFalse();
         assertThat(statistics.counted(Counter.STALE_REQUESTS_DROPPED)).isEqualTo(2);
+    }
+
+    @Test
+    void aRequestOfClickHouseIsExecutedHoweverLongItHasWaited() {
+        dialect.accept(new Handshake(0, SESSION_MS, 0, Bytes.EMPTY, true, true, Handshake.Framing.LONG_XIDS));
+
+        assertThat(throttler(3, false, 50).callOf(write, dialect, later(write, 51)))
+                .isEqualTo(write.call());
     }
 
     @Test

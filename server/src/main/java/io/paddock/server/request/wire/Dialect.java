@@ -43,6 +43,7 @@ public final class Dialect {
     private Client client = Client.OTHER;
     private boolean mayUseExtensions;
     private boolean hasLongXids;
+    private boolean knowsThrottledOp = true;
 
     /**
      * Creates the dialect of a connection before its handshake.
@@ -72,14 +73,24 @@ public final class Dialect {
         hasLongXids = true;
         outbox.useLongXids();
         counters.accept(Counter.KEEPER_LONG_XID_CONNECTIONS);
-        outbox.use(KnownErrors.CLICKHOUSE);
+        useClickHouseErrors();
         useExtensions();
         return true;
+    }
+
+    private void useClickHouseErrors() {
+        knowsThrottledOp = false;
+        outbox.use(KnownErrors.CLICKHOUSE);
     }
 
     private void useExtensions() {
         client = Client.CLICKHOUSE;
         counters.accept(Counter.KEEPER_CONNECTIONS);
+    }
+
+    /** Returns false for ClickHouse, which gets SystemError instead, and fails its query without a retry. */
+    public boolean knowsThrottledOp() {
+        return knowsThrottledOp;
     }
 
     /** Returns the length of the xid and the opcode with which each request begins. */
@@ -103,7 +114,7 @@ public final class Dialect {
 
     private void recognise(Call first) {
         if (first.equals(DISCOVERY) || first.equals(OLD_DISCOVERY)) {
-            outbox.use(KnownErrors.CLICKHOUSE);
+            useClickHouseErrors();
         }
         if (first.equals(DISCOVERY) && mayUseExtensions) {
             useExtensions();

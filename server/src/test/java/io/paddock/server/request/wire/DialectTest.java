@@ -323,6 +323,7 @@ final class DialectTest {
         String path = HexFormat.of().formatHex(firstPath.getBytes(StandardCharsets.UTF_8));
         dialect.read(OpCode.GET_DATA, bytes("%08x %s 00".formatted(firstPath.length(), path)));
 
+        assertThat(dialect.knowsThrottledOp()).isEqualTo(!isClickHouse);
         for (ErrorCode error : ErrorCode.values()) {
             List<Integer> sent = sentCodes(dialect, error);
             if (isClickHouse && !ERRORS_OF_CLICKHOUSE.contains(error.code())) {
