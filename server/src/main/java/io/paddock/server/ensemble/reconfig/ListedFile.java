@@ -9,10 +9,10 @@ import io.paddock.server.config.MemberFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +32,12 @@ public final class ListedFile {
 
     private String lastTaken = "";
     private String lastWarning = "";
-    private IntPredicate isMember = server -> true;
+
+    /**
+     * The lines whose addresses stay until the next start, by id: those of this start, and later ones that the membership has
+     * confirmed. Only the membership removes one, so no passing state of the file has a lasting effect.
+     */
+    private final Map<Integer, EnsembleMember> settled = new HashMap<>();
 
     /** @param listener gets each new list */
     public ListedFile(EnsembleSettings settings, ListedServers servers, Consumer<List<RaftMember>> listener) {
@@ -40,11 +45,14 @@ public final class ListedFile {
         this.file = settings.memberFile();
         this.servers = servers;
         this.listener = listener;
+        servers.listed().forEach(line -> settled.put(line.id(), line));
     }
 
     /** Like {@link #follow()} once Raft runs. A server that is not a member yet then gets a corrected address at once. */
     public synchronized void follow(RaftNode raft) {
-        isMember = server -> !raft.isRunning() || raft.members().stream().anyMatch(member -> member.id() == server);
+        if (raft.isRunning() && !settings.isStandalone()) {
+            membersAre(raft.members());
+        }
         follow();
     }
 
@@ -67,6 +75,23 @@ public final class ListedFile {
         }
     }
 
+    synchronized void membersAre(List<RaftMember> members) {
+        Map<Integer, RaftMember> byId = RaftMembers.byId(members);
+        settled.keySet().removeIf(id -> id != settings.serverId() && !byId.containsKey(id));
+        for (EnsembleMember line : servers.listed()) {
+            RaftMember member = byId.get(line.id());
+            if (member != null && confirms(member, line)) {
+                settled.putIfAbsent(line.id(), line);
+            }
+        }
+    }
+
+    private static boolean confirms(RaftMember member, EnsembleMember line) {
+        RaftMember listed = RaftMembers.raft(line);
+        return member.isAtSameAddressesAs(listed)
+                && (listed.clientAddress().isEmpty() || listed.clientAddress().equals(member.clientAddress()));
+    }
+
     private void take(List<EnsembleMember> read) throws IOException {
         int votersMin = settings.standaloneEnabled() ? 2 : 1;
         if (RaftMember.voters(RaftMembers.raft(read)).size() < votersMin) {
@@ -87,11 +112,7 @@ public final class ListedFile {
     }
 
     private EnsembleMember withAddressesInUse(EnsembleMember line) {
-        Optional<EnsembleMember> inUse = servers.listed().stream()
-                .filter(known -> known.id() == line.id())
-                .filter(known -> known.id() == settings.serverId() || isMember.test(known.id()))
-                .findFirst();
-        return inUse.map(known -> known.withVoteOf(line)).orElse(line);
+        return settled.getOrDefault(line.id(), line).withVoteOf(line);
     }
 
     private void warn(String cause) {
