@@ -73,9 +73,13 @@ public final class MigrationSteps {
 
     /** Returns when the copy is proved. With {@code --foreground}, it only prepares the start of the server. */
     public void prepare() throws IOException, InterruptedException {
+        // A killed switch leaves its request behind. One that still runs repeats it.
+        if (Files.deleteIfExists(files.switchRequest()) && !hasSwitched()) {
+            DurableFiles.forceDirectory(files.data().takeover());
+            out.accept("Cancelled the cutover that an earlier 'switch' has requested, unless that command still runs.");
+        }
         if (arguments.has(MigrateArguments.FOREGROUND)) {
             begin();
-            Files.deleteIfExists(files.switchRequest());
             return;
         }
         if (files.decision().isPresent()) {

@@ -15,6 +15,7 @@ import io.paddock.server.takeover.ZooKeeperProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -174,6 +175,23 @@ class MigrationInputsTest {
                         .filter(finding -> finding.level() == MigrationCheck.Level.PREVENTS)
                         .map(MigrationCheck.Finding::text)
                         .toList();
+    }
+
+    @Test
+    void prepareCancelsTheRequestOfAKilledSwitchEvenIfItsCheckFails() throws Exception {
+        ServerConfig config = config("", 2181);
+        TakeoverFiles files = new TakeoverFiles(DataDirectory.of(config));
+        files.begin();
+        files.signal(files.switchRequest());
+        List<String> printed = new ArrayList<>();
+        MigrateArguments arguments =
+                MigrateArguments.parse(List.of("prepare", config.effective().file()));
+
+        assertThatThrownBy(new MigrationSteps(arguments, config, () -> false, printed::add)::prepare)
+                .isInstanceOf(MigrationSteps.Failure.class);
+
+        assertThat(files.switchRequest()).doesNotExist();
+        assertThat(printed).singleElement().asString().startsWith("Cancelled the cutover");
     }
 
     @Test
