@@ -125,7 +125,8 @@ public final class Takeover {
                 ServerConfig first = config;
                 follow();
                 readConfig();
-                settings = config.equals(first) ? settings : peerSettings(config);
+                // Certificates may have been renewed meanwhile, and the check has seen only the present ones.
+                settings = config.equals(first) && config.peerTls().isNone() ? settings : peerSettings(config);
             }
             AcceptorState own = stored.isPresent() ? stored.get() : fence(settings);
             if (stored.isPresent() && !own.hasAdopted()) {

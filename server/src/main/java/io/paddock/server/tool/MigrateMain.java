@@ -122,6 +122,9 @@ public final class MigrateMain {
             MembershipFactory.raft(
                     config, OptionalInt.empty(), DataDirectory.of(config).log(), keys, MovedAddresses.NONE);
             checkOwnName(config, keys);
+            if (!config.ensemble().isStandalone() && config.peerTls().connectsWithTls()) {
+                keys.load(config.peerTls().tls()).get().requireMutualTrust();
+            }
             schemes =
                     AccessPolicyFactory.aclSchemes(config, AccessPolicyFactory.policy(config, new ServerStatistics()));
         } catch (IOException unusable) {

@@ -97,6 +97,20 @@ final class HandshakeCheck {
         }
     }
 
+    /** Makes a handshake in which both sides have this key and this trust store. */
+    static void betweenPeers(X509KeyManager key, TrustManager trust, TlsSettings settings)
+            throws SSLException, GeneralSecurityException {
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(new KeyManager[] {key}, new TrustManager[] {trust}, null);
+        SSLEngine server = context.createSSLEngine();
+        if (settings.needsCertificate()) {
+            server.setNeedClientAuth(true);
+        } else {
+            server.setWantClientAuth(settings.clientAuth() == TlsSettings.ClientAuth.WANT);
+        }
+        connect(server, settings, context.createSSLEngine());
+    }
+
     private static SSLContext contextThatTrusts(TrustManager... trust) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, trust, null);
@@ -107,7 +121,10 @@ final class HandshakeCheck {
             throws SSLException, GeneralSecurityException {
         SSLContext ofServer = SSLContext.getInstance("TLS");
         ofServer.init(new KeyManager[] {key}, null, null);
-        SSLEngine server = ofServer.createSSLEngine();
+        connect(ofServer.createSSLEngine(), settings, client);
+    }
+
+    private static void connect(SSLEngine server, TlsSettings settings, SSLEngine client) throws SSLException {
         server.setUseClientMode(false);
         server.setEnabledProtocols(settings.protocols().toArray(new String[0]));
         if (!settings.ciphers().isEmpty()) {

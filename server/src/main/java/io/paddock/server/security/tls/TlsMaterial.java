@@ -96,6 +96,19 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
         }
     }
 
+    /** Fails if two servers with these files could not connect to each other now, whatever their host names. */
+    public void requireMutualTrust() throws IOException {
+        try {
+            HandshakeCheck.betweenPeers(key, chainTrust(settings), settings);
+        } catch (SSLException | GeneralSecurityException e) {
+            throw new IOException(
+                    "a server that trusts " + settings.trustStore().file() + " would reject the certificate in "
+                            + settings.keyStore().file() + " (" + e.getMessage()
+                            + "): renew it, or add its CA to all trust stores",
+                    e);
+        }
+    }
+
     private static X509KeyManager key(TlsSettings settings) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStoreFile.read(settings.keyStore());
         if (Collections.list(store.aliases()).stream().noneMatch(alias -> isKey(store, alias))) {
@@ -150,8 +163,17 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
         }
     }
 
-    /** Without a file, uses the certificates that this JVM trusts. */
     private static X509ExtendedTrustManager trust(TlsSettings settings) throws IOException, GeneralSecurityException {
+        X509ExtendedTrustManager strict = chainTrust(settings);
+        if (settings.verifiesClientHost()) {
+            return new ClientHostTrust(strict, settings.clientHost(), address -> List.of());
+        }
+        return settings.verifiesHostnames() ? strict : new AnyHostTrust(strict);
+    }
+
+    /** Without a file, uses the certificates that this JVM trusts. */
+    private static X509ExtendedTrustManager chainTrust(TlsSettings settings)
+            throws IOException, GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(settings.trustStore().isNone() ? null : KeyStoreFile.read(settings.trustStore()));
         X509ExtendedTrustManager strict = manager(factory);
@@ -168,10 +190,7 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
             factory.init(new CertPathTrustManagerParameters(parameters(issuers, settings.revocation())));
             strict = manager(factory);
         }
-        if (settings.verifiesClientHost()) {
-            return new ClientHostTrust(strict, settings.clientHost(), address -> List.of());
-        }
-        return settings.verifiesHostnames() ? strict : new AnyHostTrust(strict);
+        return strict;
     }
 
     private static X509ExtendedTrustManager manager(TrustManagerFactory factory) throws IOException {
