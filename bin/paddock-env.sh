@@ -109,7 +109,7 @@ server_process() {
   local file pid word
   if [ ! -r /proc/self/cmdline ]; then
     # shellcheck disable=SC2009 # pgrep would read the path as a pattern.
-    ps -axww -o pid=,command= | grep -F -- " -Dpaddock.statusFile=$1/paddock.status " | grep -v -F grep |
+    ps -axww -o pid= -o command= | grep -F -- " -Dpaddock.statusFile=$1/paddock.status " | grep -v -F grep |
       sed -n '1s/^ *\([0-9]*\).*/\1/p' | grep .
     return
   fi

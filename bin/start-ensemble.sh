@@ -12,7 +12,7 @@ case ${1:-} in --help | -h) print_usage start-ensemble.sh; exit 0 ;; esac
 
 home=$PWD/data/ensemble
 mkdir -p "$home"
-known=$(find "$home" -mindepth 2 -maxdepth 2 -path "*/server*/zoo.cfg" | wc -l)
+known=$(find "$home" -mindepth 2 -maxdepth 2 -path "*/server*/zoo.cfg" | wc -l | tr -d ' ')
 count=${1:-}
 case $count in
   '') [ "$known" -gt 0 ] && count=$known || count=3 ;;

@@ -48,8 +48,8 @@ final class CompletionScript {
         if (NAME.endsWith(SUBCOMMAND)) {
             // The completion of the command paddock includes that of the shell.
             String command = ProgramNames.shell();
-            return "source <(" + command.substring(0, command.length() - SUBCOMMAND.length()) + " completion "
-                    + checked(shell) + ")";
+            return "eval \"$(" + command.substring(0, command.length() - SUBCOMMAND.length()) + " completion "
+                    + checked(shell) + ")\"";
         }
         return (checked(shell).equals("zsh") ? ZSH : BASH).replace("NAME", NAME);
     }

@@ -19,7 +19,7 @@ class ZnodeCompletionTest {
         String get = "bin/shell.sh --connect-timeout 60000 get ";
 
         try (TerminalSession bash = TerminalSession.run(environment, List.of("bash", "--norc", "--noprofile", "-i"))) {
-            bash.type("cd " + folder + "; source <(bin/shell.sh completion bash); PS1='rea''dy> '\r");
+            bash.type("cd " + folder + "; eval \"$(bin/shell.sh completion bash)\"; PS1='rea''dy> '\r");
             bash.awaitOutput("ready> ");
             bash.type(get + "/a\\ b/host:\t\r");
             bash.awaitOutput("the-data");

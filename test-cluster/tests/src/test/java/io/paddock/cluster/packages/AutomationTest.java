@@ -144,7 +144,7 @@ final class AutomationTest {
         Clients.require("zsh", List.of("zsh", "--version"));
         Files.writeString(folder.resolve("complete.zsh"), """
                 autoload -U compinit && compinit -u -D
-                source <(paddock completion zsh)
+                eval "$(paddock completion zsh)"
                 compadd() { print -r -- ${(P)2} }
                 words=(paddock help st) CURRENT=3
                 $_comps[paddock]
