@@ -22,15 +22,17 @@ final class RequestTap {
         this.faults = faults;
     }
 
-    /** A long frame is written in pieces. No piece contains parts of two frames. */
+    /** A piece may contain a part of a frame, or several frames. */
     void sent(byte[] piece) {
         pending.writeBytes(piece);
-        byte[] frame = pending.toByteArray();
-        if (frame.length >= HEADER_BYTES
-                && frame.length >= Integer.BYTES + ByteBuffer.wrap(frame).getInt()) {
-            pending.reset();
+        ByteBuffer rest = ByteBuffer.wrap(pending.toByteArray());
+        while (rest.remaining() >= HEADER_BYTES && rest.remaining() >= Integer.BYTES + rest.getInt(rest.position())) {
+            byte[] frame = new byte[Integer.BYTES + rest.getInt(rest.position())];
+            rest.get(frame);
             read(frame);
         }
+        pending.reset();
+        pending.write(rest.array(), rest.position(), rest.remaining());
     }
 
     private void read(byte[] frame) {
