@@ -132,9 +132,10 @@ final class ProgressTest {
 
         TestNode next = awaitSuccessor();
         assertThat(next.raft().replacedLeader().map(ReplacedLeader::failure)).contains(Failure.NO_COMMITS);
-        assertThat(next.raft().successor())
-                .as("the replaced leader is passed over")
-                .isNotEqualTo(Optional.of(leader.id()));
+        // Until the third voter has the new leader's entries, the replaced one is the only candidate.
+        Wait.until(
+                "the replaced leader to be passed over",
+                () -> next.raft().successor().filter(id -> id != leader.id()).isPresent());
     }
 
     @Test
