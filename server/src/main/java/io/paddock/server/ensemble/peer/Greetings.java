@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * Chooses whether a hello has a checksum. It needs one, because the other server stores what it says. A release before 0.5.0
+ * Chooses whether a hello has a checksum. It needs one, because the other server stores its numbers. A release before 0.5.0
  * then closes the connection without a reply, and gets another one at once. Thread-safe.
  */
 final class Greetings {
