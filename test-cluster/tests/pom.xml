@@ -142,6 +142,13 @@
 
   <profiles>
     <profile>
+      <!-- Two other modules run at the same time, and Chromium raises its priority if it runs as root. -->
+      <id>surface</id>
+      <properties>
+        <surefire.forks>2</surefire.forks>
+      </properties>
+    </profile>
+    <profile>
       <!-- A run that builds no packages does not wait for the tests of the modules in them. -->
       <id>packages</id>
       <activation>
