@@ -153,6 +153,9 @@ function openRestore(path, at, done) {
       return shown;
     }
     const numbers = numbersOf((await readAt(shown.zxid)).znodes);
+    if (plan !== shown) {
+      throw new Failure('Cancelled. Nothing was changed.');
+    }
     const raised = change => (change.action === 'create' && numbers.get(change.path) > (shown.numbers.get(change.path) ?? 0)
       ? {...change, after: {...change.after, nextSequence: numbers.get(change.path)}}
       : change);
