@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that CI guards the promises in docs/reference/guarantees.md and the vulnerabilities in
+ * Checks that CI guards the promises in docs/internals/promises.md and the vulnerabilities in
  * docs/internals/reliability.md.
  */
 @Tag("short")
 final class GuaranteesPageTest {
     private static final Path ROOT = Path.of("..", "..");
-    private static final Path PAGE = ROOT.resolve("docs/reference/guarantees.md");
+    private static final Path PAGE = ROOT.resolve("docs/internals/promises.md");
     private static final Path RELIABILITY = ROOT.resolve("docs/internals/reliability.md");
     /** A test class with or without a method, or only a method of the last named class. */
     private static final Pattern NAME = Pattern.compile("`([A-Z]\\w*Test)?(?:\\.(\\w+))?`");
