@@ -19,7 +19,7 @@ public final class KnownDifferences {
 
             Clients, configuration files and monitoring written for ZooKeeper work with Paddock. This page lists every intended difference, grouped by who is affected. Any other difference is a defect. You need it only if you come from ZooKeeper.
 
-            `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. `SettingsDifferentialTest` does the same for settings. The page is generated from that list.
+            `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. A test does the same for settings. The page is generated from that list.
 
             **Deleted data stays on disk**, and [operators](../operate/security.md#operators) can read it \
             through the client port for 24 hours. ZooKeeper keeps it in its logs, but serves none. \
@@ -55,7 +55,7 @@ public final class KnownDifferences {
 
             ## ZooKeeper 3.10
 
-            `ZooKeeper310Test` covers the client of 3.10.0, its [`server.N` lines](../operate/ensembles.md#client-ports-in-server-lines), and a migration from it and back. These differences come on top of the others:
+            Tests cover the client of 3.10.0, its [`server.N` lines](../operate/ensembles.md#client-ports-in-server-lines), and a migration from it and back. These differences come on top of the others:
 
             | ZooKeeper 3.10 | Paddock |
             |---|---|
