@@ -7,8 +7,10 @@ import io.paddock.server.process.Launcher;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -193,9 +195,7 @@ public record DataDirectory(Path root, Path logRoot) {
     /** After a change of dataLogDir, a server would otherwise miss its log or use an old one. */
     private void refuseLogElsewhere() throws IOException {
         Path note = root.resolve(LOG_PLACE);
-        Path last = DurableFiles.exists(note)
-                ? root.resolve(Files.readString(note).strip()).normalize()
-                : root;
+        Path last = DurableFiles.exists(note) ? placeIn(note) : root;
         Path left = last.resolve(RAFT);
         boolean isMoved = last.equals(logRoot)
                 || !DurableFiles.exists(left)
@@ -208,6 +208,16 @@ public record DataDirectory(Path root, Path logRoot) {
         String move = DurableFiles.exists(log()) ? "Move the older log away from " + log() + ", then move" : "Move";
         throw new IOException("the log of this server is still in " + left + ", but the configuration " + setting
                 + ". Nothing is lost. " + move + " it (mv " + left + " " + logRoot + "/), or set dataLogDir=" + last);
+    }
+
+    /** A corrupt note names no log. The admission still notices one that is missing or old. */
+    private Path placeIn(Path note) throws IOException {
+        try {
+            String place = Files.readString(note).strip();
+            return place.isEmpty() ? logRoot : root.resolve(place).normalize();
+        } catch (CharacterCodingException | InvalidPathException corrupt) {
+            return logRoot;
+        }
     }
 
     private static void refuseZooKeepers(Path directory) throws IOException {

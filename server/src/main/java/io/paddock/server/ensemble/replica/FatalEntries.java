@@ -36,6 +36,9 @@ public final class FatalEntries {
     /** Has a name in each line. An entry that this server has skipped once must be skipped in every replay. */
     private static final String SKIPPED = "skipped-entries";
 
+    /** No other server can supply the list, so it is stored twice. A corrupt name fits the checksum of no entry. */
+    private static final List<String> COPIES = List.of(SKIPPED, SKIPPED + ".copy");
+
     private final ApplyMarker marker;
     private final Set<String> skipped;
     private final Set<String> skippedIndexes;
@@ -64,7 +67,6 @@ public final class FatalEntries {
 
     /** Stores the names as {@link #open} does, and returns all stored ones. */
     static Set<String> addSkipped(Path directory, List<String> wanted, long applied) throws IOException {
-        Path file = directory.resolve(SKIPPED);
         Set<String> skipped = skippedIn(directory);
         List<String> added =
                 wanted.stream().filter(name -> !skipped.contains(name)).toList();
@@ -75,30 +77,43 @@ public final class FatalEntries {
                                 + " Skipping it on other servers would make them differ; see 'An entry stops every server' in docs/operate/troubleshooting.md");
             }
         }
-        if (skipped.addAll(added)) {
-            DurableFiles.replace(file, (String.join("\n", skipped) + "\n").getBytes(StandardCharsets.UTF_8));
+        skipped.addAll(added);
+        for (String copy : COPIES) {
+            Path file = directory.resolve(copy);
+            if (!Set.copyOf(linesIn(file)).equals(skipped)) {
+                DurableFiles.replace(file, (String.join("\n", skipped) + "\n").getBytes(StandardCharsets.UTF_8));
+            }
         }
         return skipped;
     }
 
     /** Returns the entries that this server has skipped, by {@link #nameOf}. */
     static Set<String> skippedIn(Path directory) throws IOException {
-        Path file = directory.resolve(SKIPPED);
-        return new LinkedHashSet<>(DurableFiles.exists(file) ? read(file) : List.of());
+        Set<String> skipped = new LinkedHashSet<>();
+        boolean isDamaged = false;
+        for (String copy : COPIES) {
+            List<String> names = linesIn(directory.resolve(copy));
+            if (names.stream().allMatch(name -> name.matches("[0-9]{1,18}:[0-9a-f]{8}"))) {
+                skipped.addAll(names);
+            } else {
+                isDamaged = true;
+            }
+        }
+        // Without one of the names, a replay could make this server differ from the others.
+        if (isDamaged && skipped.isEmpty()) {
+            throw new IOException(
+                    directory.resolve(SKIPPED) + " is damaged: copy it from another server, or write each entry of"
+                            + " paddock.skipEntries into it, on a line of its own");
+        }
+        return skipped;
     }
 
-    /** Without one of the names, a replay could make this server differ from the others. */
-    private static List<String> read(Path file) throws IOException {
-        List<String> names = new String(Files.readAllBytes(file), StandardCharsets.US_ASCII)
+    private static List<String> linesIn(Path file) throws IOException {
+        return new String(DurableFiles.exists(file) ? Files.readAllBytes(file) : new byte[0], StandardCharsets.US_ASCII)
                 .lines()
                 .map(String::strip)
                 .filter(line -> !line.isEmpty())
                 .toList();
-        if (!names.stream().allMatch(name -> name.matches("[0-9]{1,18}:[0-9a-f]{8}"))) {
-            throw new IOException(file + " is damaged: copy it from another server, or write each entry of"
-                    + " paddock.skipEntries into it, on a line of its own");
-        }
-        return names;
     }
 
     private static String indexIn(String name) {

@@ -58,7 +58,7 @@ final class MigrationRollback {
 
     /** Only these concern the replicated state. Backups and log files stay. */
     private static final Pattern OWN = Pattern.compile(
-            "checkpoints|changes|past-replay|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries"
+            "checkpoints|changes|past-replay|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries(?:\\.copy)?"
                     + "|diverged|store-is-damaged|recovery-order|store-is-behind|replacement|operator-secret|open-operators|purged|"
                     + TakeoverFiles.AUTHENTICATION + "|" + TakeoverFiles.DECISION);
 

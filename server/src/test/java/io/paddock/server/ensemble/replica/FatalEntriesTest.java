@@ -87,6 +87,17 @@ final class FatalEntriesTest {
     }
 
     @Test
+    void eachCopyOfTheSkippedEntriesRepairsTheOther() throws IOException {
+        open(6, NAME);
+        for (String damage : List.of("", "7:", "\0\0", "6" + NAME.substring(1))) {
+            for (String copy : List.of("skipped-entries", "skipped-entries.copy")) {
+                Files.writeString(folder.resolve(copy), damage);
+                assertThat(open(6).begin(ENTRY, BYTES, 7)).isTrue();
+            }
+        }
+    }
+
+    @Test
     void onlyTheEntryWithTheNamedIndexAndChecksumIsSkipped() throws IOException {
         FatalEntries entries = open(6, NAME);
 
