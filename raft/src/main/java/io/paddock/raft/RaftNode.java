@@ -7,6 +7,7 @@ import io.paddock.raft.election.CatchUp;
 import io.paddock.raft.election.LeaderChanges;
 import io.paddock.raft.election.ProgressWatch;
 import io.paddock.raft.election.RoleMonitor;
+import io.paddock.raft.ratis.CutTail;
 import io.paddock.raft.ratis.DurableLog;
 import io.paddock.raft.ratis.EntryOfTerm;
 import io.paddock.raft.ratis.ForcedMembers;
@@ -95,6 +96,7 @@ public final class RaftNode implements AutoCloseable {
     private volatile RaftStatus lastStatus = RaftStatus.NONE;
     private volatile RaftView lastView = RaftView.NONE;
     private volatile boolean isCurrent;
+    private volatile long cutTerm;
     private volatile boolean hasPriority = true;
 
     /** The index of the membership that the guard has last heard of; the role thread. */
@@ -183,6 +185,7 @@ public final class RaftNode implements AutoCloseable {
      */
     public void start(StartMode mode) throws IOException {
         enter(mode);
+        cutTerm = new CutTail(settings.logDirectory()).term();
         lastView = run.view(false);
         roleWatch.start();
         trigger.start();
@@ -519,7 +522,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** See {@link RaftView#isCurrent}. Takes no lock. */
     public boolean isCurrent() {
-        return isRunning() && (isCurrent || isLeaderReady());
+        return isRunning() && ((isCurrent && cutTerm == 0) || isLeaderReady());
     }
 
     /** Called when a write has left for the leader, so that an idle server times it from now. Takes no lock. */
@@ -556,7 +559,22 @@ public final class RaftNode implements AutoCloseable {
                 view.flushed(),
                 new LogMembership(addresses.apply(members.servers()), members.quorum(), members.at()),
                 isRunning && view.leads(),
-                isRunning && view.isCurrent());
+                isRunning && view.isCurrent(),
+                cutTerm);
+    }
+
+    /** Ends the doubt about a cut log once it has all that a leader may count for this server. Waits for the disk. */
+    public void settleCut() throws IOException {
+        if (cutTerm == 0) {
+            return;
+        }
+        LogPosition flushed = view(members -> members).flushed();
+        // The first releases do not report where their logs end.
+        long leaderEnd = leaderEnd(cutTerm).orElse(isCurrent ? 0 : Long.MAX_VALUE);
+        if (!flushed.isBefore(new LogPosition(cutTerm, leaderEnd))) {
+            new CutTail(settings.logDirectory()).forget();
+            cutTerm = 0;
+        }
     }
 
     /** Returns where the log of the leader of this term ended when this run of Raft first heard from it. */

@@ -172,7 +172,8 @@ final class RatisRun {
                 flushed == null ? appliedAndFlushed() : RatisTypes.position(flushed),
                 RatisStatus.membership(division.getRaftConf(), last),
                 isLeader && last.term() == term,
-                isCurrent);
+                isCurrent,
+                0);
     }
 
     /** Returns the last applied entry that is on disk. Those after it have the same term, whose first entry is flushed. */

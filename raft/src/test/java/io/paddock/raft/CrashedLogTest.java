@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.paddock.raft.ratis.LogScan;
 import io.paddock.raft.ratis.StoppedLog;
+import io.paddock.raft.ratis.StoredLog;
+import io.paddock.ratis.server.raftlog.segmented.FlushMark;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -79,6 +84,7 @@ class CrashedLogTest {
             assertThat(segments(follower)).containsExactly("log_0-2", "log_inprogress_3");
 
             // As if the process was killed after it had truncated the file and before it renamed it.
+            FlushMark.ENTRY.store(log(follower), 2);
             Files.delete(log(follower).resolve("log_inprogress_3"));
             Files.move(log(follower).resolve("log_0-2"), log(follower).resolve("log_0-7"));
             follower.start(StartMode.FOUNDING);
@@ -162,7 +168,7 @@ class CrashedLogTest {
     }
 
     @Test
-    void aLogThatWasTruncatedBehindAWholeRecordIsNotDamaged() throws IOException {
+    void aLogThatEndsBehindAnEarlierRecordIsDamagedUnlessRaftHasTruncatedIt() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode follower = stoppedFollower(ensemble, 50);
             Path segment = log(follower).resolve("log_inprogress_0");
@@ -174,6 +180,8 @@ class CrashedLogTest {
             follower.stop();
             assertThat(Files.size(segment)).isGreaterThan(shorter.length);
             Files.write(segment, shorter);
+            assertThatThrownBy(() -> follower.start(StartMode.FOUNDING)).isInstanceOf(DamagedLogException.class);
+            FlushMark.ENTRY.store(log(follower), 50);
 
             goOn(follower, 0, 70);
         }
@@ -211,6 +219,41 @@ class CrashedLogTest {
 
             assertThat(Arrays.asList(ofView, ofStart))
                     .allMatch(failure -> isCorrupt ? failure instanceof DamagedLogException : failure == null);
+        }
+    }
+
+    @Test
+    void theScanAndTheStartFindEachFileThatIsMissingOrOld() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
+            TestNode only = ensemble.leader();
+            Map<Path, byte[]> earlier = new HashMap<>();
+            for (String name : List.of("raft-meta", "raft-meta.conf")) {
+                only.write(name);
+                earlier.put(
+                        log(only).resolve(name), Files.readAllBytes(log(only).resolve(name)));
+            }
+            only.stop();
+            only.start(StartMode.FOUNDING);
+            ensemble.leader().write("second term");
+            Path segment = log(only).resolve(segments(only).get(1));
+            earlier.put(segment, Files.readAllBytes(segment));
+            only.write("last".repeat(50_000));
+            LogScan scan = new LogScan(new StoredLog(log(only)), only.snapshots());
+            assertThat(scan.run(() -> true)).isEmpty();
+            only.stop();
+            for (Map.Entry<Path, byte[]> file : earlier.entrySet()) {
+                byte[] sound = Files.readAllBytes(file.getKey());
+                Files.write(file.getKey(), file.getValue());
+                assertThat(scan.run(() -> true))
+                        .get()
+                        .asString()
+                        .contains(file.getKey().toString());
+                assertThatThrownBy(() -> only.start(StartMode.FOUNDING)).isInstanceOf(DamagedLogException.class);
+                Files.delete(file.getKey());
+                assertThat(scan.run(() -> true)).isPresent();
+                assertThatThrownBy(() -> only.start(StartMode.FOUNDING)).isInstanceOf(DamagedLogException.class);
+                Files.write(file.getKey(), sound);
+            }
         }
     }
 

@@ -152,6 +152,7 @@ public final class PaddockServer implements AutoCloseable {
         store.open(opener, takeover.isFounder());
         PeerRequestHandler peerRequests =
                 new PeerRequestHandler(config, MigrationAnswers.afterCutover(data), host.listener()::waitingForPeers);
+        ports.words().explainWith(peerRequests::trouble);
         membership = joinEnsemble(peerRequests);
         replicated = prepareReplication(opener, obtainState(opener));
         listeners = openListeners();
@@ -352,7 +353,7 @@ public final class PaddockServer implements AutoCloseable {
             replicated.replication().start();
         } catch (DamagedLogException damaged) {
             store.logIsDamaged(damaged);
-            membership.admission().logIsCorrupt();
+            membership.admission().logIsCorrupt(String.valueOf(damaged.getMessage()));
             throw damaged;
         }
         scope.own(Part.LEADERSHIP, replicated.replication()::transferLeadership);

@@ -1,7 +1,6 @@
 package io.paddock.raft.ratis;
 
 import io.paddock.raft.Checkpoint;
-import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftSettings;
@@ -45,7 +44,8 @@ public record ForcedMembers(RaftSettings settings, ReplicatedState state, Snapsh
                 .setConfigurationEntry(configuration)
                 .build();
         StoppedLog.forfeitTermsUpTo(settings, Math.max(1, state.applied().term()));
-        DurableFiles.replace(directory.resolve(StartupCheck.MEMBERS_FILE), entry.toByteArray());
+        new MetadataFiles(directory).replaceMembers(entry);
+        new CutTail(directory).forget();
     }
 
     private long newestSnapshot() {

@@ -2,6 +2,7 @@ package io.paddock.raft.ratis;
 
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
+import io.paddock.ratis.server.raftlog.segmented.FlushMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,10 +89,11 @@ final class LogFiles {
     /** Deletes all segments. When this returns, they are gone after a power loss too. */
     static void deleteAll(Path directory) throws IOException {
         List<Segment> segments = segments(directory);
-        for (Segment segment : segments) {
-            Files.delete(segment.file());
-        }
         if (!segments.isEmpty()) {
+            FlushMark.ENTRY.store(directory, FlushMark.NONE);
+            for (Segment segment : segments) {
+                Files.delete(segment.file());
+            }
             DurableFiles.forceDirectory(directory);
         }
     }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * they were never acknowledged and may be removed. Ratis can only refuse every damage or cut at any. So the torn tail
  * is cut off here, and Ratis refuses all else. A record before the {@link FlushMark} was flushed. So was one that the
  * state has applied, or that is followed by more records than are ever written between two flushes. If such a record is
- * damaged, the disk has lost data.
+ * damaged, the disk has lost data. Any other one may have been flushed too, so the cut leaves a {@link CutTail}.
  *
  * <p>Ratis shortens a segment first and gives it its new name then. One that ends before the index in its name was
  * shortened by a process that died in between.
@@ -64,6 +64,12 @@ final class LogTailCheck {
         }
         long first = segments.get(0).first();
         long last = check(segments.get(segments.size() - 1));
+        if (last >= first && last > FlushMark.ENTRY.in(directory)) {
+            // From now on, this server may acknowledge all of them.
+            DurableFiles.force(
+                    LogFiles.segments(directory).get(segments.size() - 1).file());
+            FlushMark.ENTRY.store(directory, last);
+        }
         return segments.size() == 1 && last < first ? Extent.NONE : new Extent(first, last);
     }
 
@@ -84,10 +90,11 @@ final class LogTailCheck {
         try (SegmentReader reader = new SegmentReader(newest.file(), newest.first())) {
             while (reader.next()) {
                 if (newest.last().filter(last -> last == reader.lastIndex()).isPresent()) {
+                    requireRepairable(newest, reader);
                     return reader.lastIndex();
                 }
             }
-            requireRepairable(newest, reader, appliedIndex);
+            requireRepairable(newest, reader);
             if (newest.last().isPresent()) {
                 rename(newest, reader.lastIndex());
             } else if (reader.isDamaged()) {
@@ -102,21 +109,25 @@ final class LogTailCheck {
      *
      * @param reader has reached the last readable entry
      */
-    static void requireRepairable(Segment newest, SegmentReader reader, long appliedIndex) throws IOException {
-        if (!isRepairable(newest, reader, appliedIndex)) {
+    void requireRepairable(Segment newest, SegmentReader reader) throws IOException {
+        if (reader.lastIndex() < FlushMark.ENTRY.in(directory) || !isRepairable(newest, reader)) {
             throw damaged(newest, reader);
         }
     }
 
-    private static boolean isRepairable(Segment newest, SegmentReader reader, long appliedIndex) throws IOException {
+    /** Fails if entries after {@code last}, the end of log and checkpoints, were flushed. */
+    static void requireFlushed(Path directory, long last) throws IOException {
+        if (last < FlushMark.ENTRY.in(directory)) {
+            throw new DamagedLogException("the log is damaged: no file " + directory.resolve("log_*") + " has entry "
+                    + (last + 1) + ", although it was flushed");
+        }
+    }
+
+    private boolean isRepairable(Segment newest, SegmentReader reader) throws IOException {
         boolean endsWithRecord = reader.bytes() == Files.size(newest.file()) && reader.bytes() > 0;
         if (newest.last().isPresent()) {
             return reader.lastIndex() >= newest.last().get()
                     || (endsWithRecord && reader.lastIndex() >= Math.max(newest.first(), appliedIndex));
-        }
-        // A truncation for a later leader also ends before the mark, but with a whole record.
-        if (reader.bytes() < FlushMark.of(newest.file()) && !endsWithRecord) {
-            return false;
         }
         return !reader.isDamaged()
                 || (reader.lastIndex() >= appliedIndex && !LostRecords.follow(newest.file(), reader));
@@ -128,14 +139,15 @@ final class LogTailCheck {
         DurableFiles.move(segment.file(), name);
     }
 
-    private static IOException damaged(Segment segment, SegmentReader reader) {
+    static IOException damaged(Segment segment, SegmentReader reader) {
         return new DamagedLogException("the log is damaged: " + segment.file() + " is not readable after entry "
                 + reader.lastIndex() + ", although later entries were flushed");
     }
 
-    private static void cut(Segment segment, SegmentReader reader) throws IOException {
+    private void cut(Segment segment, SegmentReader reader) throws IOException {
+        new CutTail(directory).record(new MetadataFiles(directory).term());
         LOG.warn(
-                "{} ends in {} bytes that were never flushed, after entry {}; truncating them",
+                "{} ends in {} bytes that are no whole entry, after entry {}; truncating them",
                 segment.file(),
                 Files.size(segment.file()) - reader.bytes(),
                 reader.lastIndex());

@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,9 +34,14 @@ final class SegmentReader implements Closeable {
 
     /** Opens a file whose first entry has the index {@code first}. */
     SegmentReader(Path file, long first) throws IOException {
-        size = Files.size(file);
+        this(Files.size(file), Files.newInputStream(file), first);
+    }
+
+    /** Reads a file of this size from a stream, and closes that. */
+    SegmentReader(long size, InputStream file, long first) throws IOException {
+        this.size = size;
         lastIndex = first - 1;
-        in = new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16));
+        in = new DataInputStream(new BufferedInputStream(file, 1 << 16));
         byte[] header = in.readNBytes(HEADER.length);
         if (Arrays.equals(header, HEADER)) {
             bytes = HEADER.length;

@@ -7,6 +7,7 @@ import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
+import io.paddock.ratis.server.storage.MembersFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -235,7 +236,7 @@ public final class SnapshotInstallation {
         LogEntryProto members = offered.toBuilder()
                 .setIndex(Math.min(offered.getIndex(), snapshot.position().index()))
                 .build();
-        DurableFiles.replace(snapshot.directory().resolve(SnapshotFiles.MEMBERS), members.toByteArray());
+        DurableFiles.replace(snapshot.directory().resolve(SnapshotFiles.MEMBERS), MembersFile.encode(members));
     }
 
     /**
@@ -264,7 +265,7 @@ public final class SnapshotInstallation {
         Path members = received.get().directory().resolve(SnapshotFiles.MEMBERS);
         if (DurableFiles.exists(members)) {
             Files.createDirectories(logDirectory);
-            DurableFiles.replace(logDirectory.resolve(StartupCheck.MEMBERS_FILE), Files.readAllBytes(members));
+            new MetadataFiles(logDirectory).replaceMembers(MetadataFiles.membersIn(members));
             Files.delete(members);
         }
         snapshots.finishReceived();

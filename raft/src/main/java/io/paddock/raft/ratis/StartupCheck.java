@@ -2,16 +2,11 @@ package io.paddock.raft.ratis;
 
 import io.paddock.raft.Checkpoint;
 import io.paddock.raft.DamagedLogException;
-import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.ReplicatedState;
 import io.paddock.raft.SnapshotFiles;
-import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
-import io.paddock.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,7 +15,6 @@ import org.slf4j.LoggerFactory;
 public final class StartupCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(StartupCheck.class);
-    static final String MEMBERS_FILE = "raft-meta.conf";
 
     private final RaftSettings settings;
     private final ReplicatedState state;
@@ -37,7 +31,9 @@ public final class StartupCheck {
         SnapshotInstallation.complete(snapshots, settings.logDirectory(), state.applied());
         LogFiles.deleteSpare(settings.logDirectory());
         // Ratis would take the members of the configuration for a corrupt file, and those may have been replaced.
-        readMembers(settings.logDirectory());
+        MetadataFiles metadata = new MetadataFiles(settings.logDirectory());
+        metadata.members();
+        metadata.term();
         installNewer();
         long applied = state.applied().index();
         LogTailCheck.Extent log = new LogTailCheck(settings.logDirectory(), applied).run();
@@ -45,8 +41,9 @@ public final class StartupCheck {
         boolean snapshotIsEnough = newest.includes(applied);
         if (log.isEmpty() && !snapshotIsEnough) {
             throw new DamagedLogException("the log is missing: the state is at " + state.applied()
-                    + " but there is no entry in " + settings.logDirectory());
+                    + " but there is no entry in " + settings.logDirectory().resolve("log_*"));
         }
+        LogTailCheck.requireFlushed(settings.logDirectory(), Math.max(log.last(), newest.index()));
         if (!log.isEmpty() && log.last() < applied && !snapshotIsEnough) {
             throw new DamagedLogException("the end of the log is missing: the state is at " + state.applied()
                     + " but the log in " + settings.logDirectory() + " ends at entry " + log.last());
@@ -60,23 +57,6 @@ public final class StartupCheck {
             return replaceMissing(log);
         }
         return newest;
-    }
-
-    /** Returns the entry in the membership file, or an empty one without that file. */
-    static LogEntryProto readMembers(Path logDirectory) throws IOException {
-        Path file = logDirectory.resolve(MEMBERS_FILE);
-        if (!DurableFiles.exists(file)) {
-            return LogEntryProto.getDefaultInstance();
-        }
-        try {
-            LogEntryProto members = LogEntryProto.parseFrom(Files.readAllBytes(file));
-            if (members.hasConfigurationEntry()) {
-                return members;
-            }
-        } catch (InvalidProtocolBufferException e) {
-            LOG.error("{} is not readable", file, e);
-        }
-        throw new DamagedLogException("the membership file " + file + " is damaged");
     }
 
     /** A checkpoint ahead of the state was received and its installation cut short, or the state was lost. */

@@ -27,8 +27,6 @@ import java.util.stream.Stream;
 /** Reads the log of a server that does not run. */
 public final class StoppedLog {
 
-    private static final String TERM_FILE = "raft-meta";
-
     private StoppedLog() {}
 
     /** Applies every entry that the state lacks. Entries that are not committed make the state useless for Raft. */
@@ -36,9 +34,7 @@ public final class StoppedLog {
             throws IOException {
         new StartupCheck(settings, state, snapshots).run();
         LogPosition last = state.applied();
-        Path membersFile = settings.logDirectory().resolve(StartupCheck.MEMBERS_FILE);
-        LogEntryProto members = LogEntryProto.parseFrom(
-                DurableFiles.exists(membersFile) ? Files.readAllBytes(membersFile) : new byte[0]);
+        LogEntryProto members = new MetadataFiles(settings.logDirectory()).members();
         for (LogFiles.Segment segment : LogFiles.segments(settings.logDirectory())) {
             if (segment.last().filter(last::includes).isPresent()) {
                 continue;
@@ -82,7 +78,7 @@ public final class StoppedLog {
     public static RaftView view(RaftSettings settings, LogPosition applied) throws IOException {
         List<LogFiles.Segment> segments = LogFiles.segments(settings.logDirectory());
         requireWhole(segments);
-        LogEntryProto members = StartupCheck.readMembers(settings.logDirectory());
+        LogEntryProto members = new MetadataFiles(settings.logDirectory()).members();
         LogPosition last = applied;
         for (LogFiles.Segment segment : segments) {
             try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
@@ -94,12 +90,12 @@ public final class StoppedLog {
                     last = last.includes(entry.getIndex()) ? last : new LogPosition(entry.getTerm(), entry.getIndex());
                 }
                 if (segment.equals(segments.get(segments.size() - 1))) {
-                    LogTailCheck.requireRepairable(segment, reader, applied.index());
+                    new LogTailCheck(settings.logDirectory(), applied.index()).requireRepairable(segment, reader);
                 }
             }
         }
         return new RaftView(
-                termOf(settings), last, last, membership(members.getConfigurationEntry(), last), false, false);
+                termOf(settings), last, last, membership(members.getConfigurationEntry(), last), false, false, 0);
     }
 
     private static LogMembership membership(RaftConfigurationProto configuration, LogPosition last) {
@@ -119,7 +115,7 @@ public final class StoppedLog {
         if (new StoredLog(directory).exists()) {
             return LogContent.ENTRIES;
         }
-        return DurableFiles.exists(directory.resolve(TERM_FILE)) ? LogContent.VOTE : LogContent.NONE;
+        return DurableFiles.exists(new MetadataFiles(directory).voteFile()) ? LogContent.VOTE : LogContent.NONE;
     }
 
     /** Raises the term to at least this one, as if the server had voted for itself in it. */
@@ -128,9 +124,10 @@ public final class StoppedLog {
             return;
         }
         Path directory = settings.logDirectory();
-        if (!DurableFiles.exists(directory.resolve(TERM_FILE))) {
+        if (!DurableFiles.exists(new MetadataFiles(directory).voteFile())) {
             if (contentOf(settings) == LogContent.ENTRIES) {
-                throw new DamagedLogException("the term of the log is missing in " + directory.resolve(TERM_FILE));
+                throw new DamagedLogException(
+                        "the term of the log is missing in " + new MetadataFiles(directory).voteFile());
             }
             Files.createDirectories(directory);
             DurableFiles.forceDirectory(directory.getParent());
@@ -139,20 +136,12 @@ public final class StoppedLog {
                     settings.storageDirectory().toAbsolutePath().getParent());
         }
         DurableFiles.replace(
-                directory.resolve(TERM_FILE), VoteFile.encode(term, Integer.toString(settings.serverId())));
+                new MetadataFiles(directory).voteFile(), VoteFile.encode(term, Integer.toString(settings.serverId())));
     }
 
     /** Returns the newest term that the server has seen, or 0. */
     public static long termOf(RaftSettings settings) throws IOException {
-        Path file = settings.logDirectory().resolve(TERM_FILE);
-        if (!DurableFiles.exists(file)) {
-            return 0;
-        }
-        try {
-            return VoteFile.termIn(Files.readAllBytes(file));
-        } catch (IllegalArgumentException unreadable) {
-            throw new DamagedLogException(file + " is damaged: " + unreadable.getMessage());
-        }
+        return new MetadataFiles(settings.logDirectory()).term();
     }
 
     /**
@@ -164,8 +153,8 @@ public final class StoppedLog {
         try {
             List<LogFiles.Segment> segments = LogFiles.segments(settings.logDirectory());
             if (termOf(settings) == 0 && !segments.isEmpty()) {
-                throw new DamagedLogException("the term of the log is missing in "
-                        + settings.logDirectory().resolve(TERM_FILE));
+                throw new DamagedLogException(
+                        "the term of the log is missing in " + new MetadataFiles(settings.logDirectory()).voteFile());
             }
             requireWhole(segments);
         } catch (DamagedLogException damage) {

@@ -7,6 +7,7 @@ import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
+import io.paddock.ratis.server.storage.MembersFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ public record StoredLog(Path directory) {
 
     /** Returns whether entries or a membership are on disk. */
     public boolean exists() throws IOException {
-        return DurableFiles.exists(membersFile()) || hasSegments();
+        return DurableFiles.exists(new MetadataFiles(directory).membersFile()) || hasSegments();
     }
 
     /** Returns false while the newest checkpoint stands for the whole log, as after the installation of a snapshot. */
@@ -46,24 +47,25 @@ public record StoredLog(Path directory) {
      */
     public long verify(SnapshotFiles snapshots, long applied) throws IOException {
         SnapshotInstallation.complete(snapshots, directory, LogPosition.START);
-        StartupCheck.readMembers(directory);
+        new MetadataFiles(directory).members();
         LogTailCheck.Extent log = new LogTailCheck(directory, applied).run();
         StoppedLog.requireWhole(LogFiles.segments(directory));
         long newest = snapshots.newestIndex();
         if (Math.max(log.last(), newest) < applied) {
             throw new DamagedLogException("the end of the log is missing: " + directory + " lacks entry " + applied);
         }
+        LogTailCheck.requireFlushed(directory, Math.max(log.last(), newest));
         return log.isEmpty() || log.last() < newest ? newest : log.first() - 1;
     }
 
     /** Returns the last membership that this server has applied; empty if it has none. */
     public List<RaftMember> members() throws IOException {
-        return RatisTypes.members(StartupCheck.readMembers(directory).getConfigurationEntry());
+        return RatisTypes.members(new MetadataFiles(directory).members().getConfigurationEntry());
     }
 
     /** Returns whether that membership has these voters, and is not in the middle of a change. */
     public boolean hasVoters(Set<Integer> voters) throws IOException {
-        return StartupCheck.readMembers(directory).getConfigurationEntry().getOldPeersCount() == 0
+        return new MetadataFiles(directory).members().getConfigurationEntry().getOldPeersCount() == 0
                 && RaftMember.voters(members()).equals(voters);
     }
 
@@ -93,7 +95,7 @@ public record StoredLog(Path directory) {
             return;
         }
         if (DurableFiles.exists(sentMembers)) {
-            SnapshotInstallation.attachMembers(copy, LogEntryProto.parseFrom(Files.readAllBytes(sentMembers)));
+            SnapshotInstallation.attachMembers(copy, MetadataFiles.membersIn(sentMembers));
         }
         snapshots.receive(copy.directory(), copy.position());
         SnapshotInstallation.complete(snapshots, directory, LogPosition.START);
@@ -101,7 +103,7 @@ public record StoredLog(Path directory) {
 
     /** Ratis stores a membership when it applies the entry, and it will purge these entries without applying them. */
     private void storeMembersUpTo(long index) throws IOException {
-        LogEntryProto members = StartupCheck.readMembers(directory);
+        LogEntryProto members = new MetadataFiles(directory).members();
         for (LogFiles.Segment segment : LogFiles.segments(directory)) {
             try (SegmentReader reader = new SegmentReader(segment.file(), segment.first())) {
                 while (reader.lastIndex() < index && reader.next()) {
@@ -112,18 +114,14 @@ public record StoredLog(Path directory) {
             }
         }
         if (members.hasConfigurationEntry()) {
-            DurableFiles.replace(membersFile(), members.toByteArray());
+            new MetadataFiles(directory).replaceMembers(members);
         }
     }
 
     /** Returns the contents for {@link SnapshotFiles#MEMBERS}, if a membership is stored. */
     public Optional<byte[]> membersToSend() throws IOException {
-        return Optional.of(StartupCheck.readMembers(directory))
+        return Optional.of(new MetadataFiles(directory).members())
                 .filter(LogEntryProto::hasConfigurationEntry)
-                .map(LogEntryProto::toByteArray);
-    }
-
-    private Path membersFile() {
-        return directory.resolve(StartupCheck.MEMBERS_FILE);
+                .map(MembersFile::encode);
     }
 }

@@ -52,8 +52,8 @@ public record Membership(
         /** Returns the last entry in the store, which is {@link LogPosition#START} for a new one. Empty if no store is sound. */
         Optional<LogPosition> soundPosition();
 
-        /** Whether the attempt to rebuild the store has found the log corrupt. */
-        boolean isLogDamaged();
+        /** The corruption that the attempt to rebuild the store has found in the log. */
+        Optional<String> logDamage();
 
         /** Returns the cluster ID in the sound store. */
         long clusterId();
@@ -137,8 +137,8 @@ public record Membership(
                 diskOf(raft, own),
                 new AdmissionHost(
                         raft, AdmissionHost.options(config, own.isKnownToBeNew()), listed, own, fatal, restart));
-        if (own.isLogDamaged()) {
-            admission.logIsCorrupt();
+        if (own.logDamage().isPresent()) {
+            admission.logIsCorrupt(own.logDamage().get());
         }
         requests.begin(admission);
         SnapshotFiles snapshots = SnapshotFiles.open(data.checkpoints());

@@ -84,9 +84,15 @@ public final class PeerRequestHandler implements PeerHandler {
         admission = own;
     }
 
-    /** From now on, reports to the other servers that the store is damaged. */
-    public void reportDamage(String found) {
-        damage = Optional.of(found);
+    /** Sets the corruption of store or log that this server reports while it runs. */
+    public void reportDamage(Optional<String> found) {
+        damage = found;
+        admission.showDamage(found);
+    }
+
+    /** See {@link Admission#trouble}. */
+    public String trouble() {
+        return admission == null ? "" : admission.trouble();
     }
 
     /** This server has started. */

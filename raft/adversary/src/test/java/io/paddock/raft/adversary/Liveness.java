@@ -4,6 +4,7 @@ import io.paddock.quorum.Vote;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.admission.AdmissionState;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.Phase;
 import io.paddock.server.ensemble.admission.RecoveryOrder;
@@ -78,8 +79,20 @@ final class Liveness {
         beginNanos = world.simulation().now();
         require(
                 Property.QUORUM_SERVES,
-                () -> servers.stream().anyMatch(this::isCurrent),
+                () -> servers.stream().anyMatch(this::isCurrent) || needsCutLog(chosen),
                 "a quorum with its data does not serve");
+    }
+
+    /** A server that has cut a torn end off its log cannot know that it has its data, until all voters answer. */
+    private boolean needsCutLog(Set<Integer> chosen) {
+        Set<Integer> certain = new TreeSet<>(chosen);
+        return certain.removeIf(id -> servers.get(id - 1)
+                        .admission()
+                        .filter(state -> state.phase().takesPart())
+                        .flatMap(AdmissionState::electable)
+                        .filter(Set::isEmpty)
+                        .isPresent())
+                && !ledger.electorates().isCertainMajority(certain);
     }
 
     /** Takes the leader and as many others down as the membership permits, right after all have reported that they serve. */

@@ -122,7 +122,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
                         Property.INTACT_LOG_IS_READABLE,
                         server + " takes its log for corrupt: " + corrupt.getMessage());
             }
-            admission.logIsCorrupt();
+            admission.logIsCorrupt(corrupt.getMessage());
             throw corrupt;
         }
         runsRaft = true;

@@ -6,6 +6,7 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.Rollback;
 import io.paddock.server.ensemble.admission.ServerReport;
+import io.paddock.server.ensemble.admission.Trouble;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,8 +25,9 @@ import java.util.stream.Stream;
  *
  * @param reports by server, including this one. Earlier releases give none
  * @param foreign the cluster ID of each listed server or member that has the data of another ensemble
+ * @param troubles see {@link Admission#trouble}, by server
  */
-record AdmissionCheck(Map<Integer, ServerReport> reports, Map<Integer, Long> foreign) {
+record AdmissionCheck(Map<Integer, ServerReport> reports, Map<Integer, Long> foreign, Map<Integer, String> troubles) {
 
     private static final Duration ROLLBACK_SHOWN = Duration.ofDays(1);
 
@@ -35,11 +37,15 @@ record AdmissionCheck(Map<Integer, ServerReport> reports, Map<Integer, Long> for
     /** Combines the answers of the members with the admission of this server. */
     static AdmissionCheck of(List<Member> members, Admission own) {
         Map<Integer, ServerReport> reports = new TreeMap<>();
-        members.forEach(member -> member.status()
-                .flatMap(PeerStatus::answer)
-                .ifPresent(answer -> reports.put(member.id(), answer.report())));
+        Map<Integer, String> troubles = new TreeMap<>();
+        members.forEach(member -> member.status().flatMap(PeerStatus::answer).ifPresent(answer -> {
+            reports.put(member.id(), answer.report());
+            troubles.put(member.id(), answer.trouble());
+        }));
         reports.put(own.settings().self(), own.report());
-        return new AdmissionCheck(reports, own.foreignServers());
+        troubles.put(own.settings().self(), own.trouble());
+        troubles.values().removeIf(String::isEmpty);
+        return new AdmissionCheck(reports, own.foreignServers(), troubles);
     }
 
     /** Returns whether neither phase nor cluster ID keeps the server from counting for a quorum. */
@@ -49,15 +55,24 @@ record AdmissionCheck(Map<Integer, ServerReport> reports, Map<Integer, Long> for
 
     /** Returns whether {@link #problems} has the cause of this problem. */
     boolean explains(Problem problem) {
-        return SYMPTOMS.contains(problem.kind()) && problem.server().stream().anyMatch(server -> !counts(server));
+        return SYMPTOMS.contains(problem.kind())
+                && problem.server().stream()
+                        .anyMatch(server -> !counts(server)
+                                || (problem.kind().equals("repairing") && troubles.containsKey(server)));
     }
 
     List<Problem> problems(Instant now) {
         Stream<Problem> ofServers = Stream.concat(reports.keySet().stream(), foreign.keySet().stream())
                 .distinct()
                 .sorted()
-                .flatMap(server -> problemOf(server).stream());
+                .flatMap(server -> troubleOf(server).or(() -> problemOf(server)).stream());
         return Stream.concat(ofServers, rollback(now).stream()).toList();
+    }
+
+    private Optional<Problem> troubleOf(int server) {
+        return Optional.ofNullable(troubles.get(server))
+                .filter(text -> !foreign.containsKey(server))
+                .map(text -> new Problem(Severity.WARNING, "repairing", OptionalInt.of(server), text, Trouble.REMEDY));
     }
 
     private Optional<Problem> problemOf(int server) {

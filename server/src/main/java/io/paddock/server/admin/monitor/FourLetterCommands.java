@@ -30,6 +30,11 @@ public final class FourLetterCommands implements FourLetterAnswers {
         }
         switch (word) {
             case RUOK, GTMK, STMK, ENVI, TELNET_CLOSE -> out.print(process.answer(word, argument));
+            case WAIT ->
+                out.print(
+                        status.isServing() && status.mode() != ServerMode.READ_ONLY
+                                ? ""
+                                : process.answer(word, argument));
             case DGST -> out.print(DigestTexts.digests(status.digest()));
             case RAFT -> out.print(DigestTexts.raft(status.raft()));
             case CONF, CONS, CRST, DIRS, DUMP, HASH, ISRO, MNTR, SRST, SRVR, STAT, WCHC, WCHP, WCHS -> {
@@ -58,7 +63,7 @@ public final class FourLetterCommands implements FourLetterAnswers {
             case WCHC -> WatchTexts.writeBySession(status.watchers(), out);
             case WCHP -> WatchTexts.writeByPath(status.watchers(), out);
             case WCHS -> out.print(WatchTexts.numbers(status.watchFigures()) + "\n");
-            case DGST, ENVI, GTMK, RAFT, RUOK, STMK, TELNET_CLOSE ->
+            case DGST, ENVI, GTMK, RAFT, RUOK, STMK, WAIT, TELNET_CLOSE ->
                 throw new IllegalStateException(
                         "expected a four-letter command that needs a serving server but got " + word);
         }

@@ -3,6 +3,7 @@ package io.paddock.server.admin.monitor;
 import io.paddock.server.client.FourLetterAnswers;
 import io.paddock.server.config.AdminSettings;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.admission.Trouble;
 import io.paddock.server.request.wire.FourLetterCommand;
 import java.io.PrintWriter;
 import java.util.Arrays;
@@ -36,6 +37,8 @@ public final class ProcessFourLetterCommands implements FourLetterAnswers {
     /** {@code gtmk} returns the value that {@code stmk} set. It has no effect. */
     private final AtomicLong traceMask = new AtomicLong(TRACE_MASK);
 
+    private volatile Supplier<String> trouble = () -> "";
+
     /**
      * Answers as far as the configuration allows.
      *
@@ -46,10 +49,10 @@ public final class ProcessFourLetterCommands implements FourLetterAnswers {
         this.environment = environment;
     }
 
-    /** Those of the whitelist, {@code srvr} always, and {@code isro} with read-only mode. */
+    /** Those of the whitelist, {@code srvr} and {@code wait} always, and {@code isro} with read-only mode. */
     private static Set<FourLetterCommand> allowed(AdminSettings admin, boolean readOnlyModeEnabled) {
         List<String> listed = admin.fourLetterWords();
-        Set<FourLetterCommand> words = EnumSet.of(FourLetterCommand.SRVR);
+        Set<FourLetterCommand> words = EnumSet.of(FourLetterCommand.SRVR, FourLetterCommand.WAIT);
         for (FourLetterCommand word : FourLetterCommand.values()) {
             if (listed.contains("*") || listed.contains(word.text())) {
                 words.add(word);
@@ -68,6 +71,11 @@ public final class ProcessFourLetterCommands implements FourLetterAnswers {
             words.add(FourLetterCommand.ISRO);
         }
         return words;
+    }
+
+    /** Sets the source of the answer to {@code wait}. */
+    public void explainWith(Supplier<String> source) {
+        trouble = source;
     }
 
     /** Whether the configuration allows the command. */
@@ -97,6 +105,10 @@ public final class ProcessFourLetterCommands implements FourLetterAnswers {
                 yield Long.toString(argument);
             }
             case ENVI -> EnvironmentListing.text(environment.get());
+            case WAIT -> {
+                String found = trouble.get();
+                yield found.isEmpty() ? "" : found + "\n  " + Trouble.REMEDY + "\n";
+            }
             case ISRO -> "null";
             case HASH -> NOT_SERVING;
             case TELNET_CLOSE -> "";

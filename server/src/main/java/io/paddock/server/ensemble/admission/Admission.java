@@ -58,6 +58,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private volatile Map<Integer, Long> foreign = Map.of();
     private volatile Set<Integer> sources = Set.of();
     private volatile Optional<String> contradiction = Optional.empty();
+    private volatile Optional<String> damage = Optional.empty();
     private volatile boolean hasEnded;
     private volatile OptionalLong writingSinceMs = OptionalLong.empty();
     private ServerRecord stored;
@@ -224,6 +225,9 @@ public final class Admission implements PeerGuard, AutoCloseable {
     /** Makes one step, and returns the pause before the next. */
     private long round() throws IOException {
         contradiction.filter(reason -> state.phase().takesPart()).ifPresent(this::fence);
+        if (running.isPresent()) {
+            running.get().raft().settleCut();
+        }
         Optional<RecoveryOrder> order = takeOrder();
         Probes.Results results = calls.orElseThrow().probes().results();
         AdmissionState before;
@@ -311,7 +315,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
 
     private void act(Running parts, AdmissionState before, Step step) {
         publishService(parts);
-        if (step.state().phase() != before.phase()) {
+        if (step.state().phase() != before.phase() || step.state().mayCampaign() != before.mayCampaign()) {
             parts.raft().guardChanged();
         }
         if (step.action() == Action.FENCE && !isFenced) {
@@ -448,9 +452,20 @@ public final class Admission implements PeerGuard, AutoCloseable {
         LocalFacts facts = facts(Optional.empty());
         if (now.phase() != Phase.FENCED && (wasRestarting || isRaftClosed())) {
             // The last view of a closed log may lack entries, and would give a peer too low a floor.
-            now = new AdmissionState(now.record(), Phase.ASKING, Set.of(), Set.of(), true, now.hasServed(), 0);
+            now = now.withdrawn();
         }
-        return PeerAnswer.of(now, facts, asker);
+        return PeerAnswer.of(now, facts, asker).with(trouble());
+    }
+
+    /** Sets the corruption that {@link #trouble} names. */
+    public void showDamage(Optional<String> found) {
+        damage = found;
+    }
+
+    /** Returns a sentence about what is wrong with this server's files, or an empty string. Does not block. */
+    public String trouble() {
+        String trouble = Trouble.of(state, damage);
+        return trouble.isEmpty() ? "" : "Server " + file.server() + " " + trouble + ".";
     }
 
     private boolean isRaftClosed() {
@@ -498,10 +513,14 @@ public final class Admission implements PeerGuard, AutoCloseable {
         wakeups.release();
     }
 
-    /** Records that the log is unreadable. Requests a restart if Raft was about to use it. */
-    public synchronized void logIsCorrupt() throws IOException {
+    /** Records that the log is unreadable. Requests a restart if Raft uses it, or was about to. */
+    public synchronized void logIsCorrupt(String found) throws IOException {
+        if (state.phase().takesPart()) {
+            // From here on its answers lack the log, so they must not count as those of a witness.
+            state = state.withdrawn();
+        }
         if (report().hasLog() || state.runsRaft()) {
-            change(record -> record.condition() == Condition.FENCED ? record : record.withCorruptLog());
+            change(record -> record.condition() == Condition.FENCED ? record : record.withCorruptLog(found));
         }
         if (state.runsRaft()) {
             restart(state.record().reason());

@@ -4,6 +4,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.admission.ServerRecord.Condition;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +18,7 @@ final class AdmissionLog {
 
     private final Map<Integer, Long> foreign = new TreeMap<>();
     private long phaseSinceMs;
+    private boolean hasWarnedOfCut;
     private String notice = "";
     private String loss = "";
 
@@ -68,6 +70,13 @@ final class AdmissionLog {
         if (facts.nowMs() - phaseSinceMs >= QUIET_MS && !step.notice().equals(notice)) {
             notice = step.notice();
             waits(after.phase());
+        }
+        if (after.electable().filter(Set::isEmpty).isPresent()
+                && facts.nowMs() - phaseSinceMs >= QUIET_MS
+                && !hasWarnedOfCut) {
+            hasWarnedOfCut = true;
+            LOG.warn(
+                    "this server elects no leader until all voters answer, because the end that it has cut off its log may have had acknowledged writes; see docs/operate/runbooks/corrupt-files.md");
         }
         long own = ServerReport.of(after, facts).clusterId();
         step.foreign().forEach(peer -> foundForeign(peer, replies.get(peer).report(), own, after.record()));

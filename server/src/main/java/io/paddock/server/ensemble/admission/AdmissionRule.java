@@ -172,7 +172,7 @@ public final class AdmissionRule {
         } else if (record.condition() == Condition.SOUND && accuser.isPresent() && !own.hasServed()) {
             // Wiped servers may have bootstrapped again. Their first entries then only look like those of the ensemble.
             boolean isApart = own.clusterId() == ClusterId.NONE && ClusterId.isFromTheStart(survey.clusterId());
-            String reason = "server " + accuser.get() + " has seen a later start of it";
+            String reason = "server " + accuser.get() + " has seen a later start of it than its identity file records";
             record = isApart
                     ? recovery().abandonedFor(survey.clusterId(), reason)
                     : record.with(Condition.OUTDATED, reason);
@@ -424,8 +424,10 @@ public final class AdmissionRule {
             }
         }
         Set<Integer> sponsors = phase == Phase.LEARNING ? recovery().sponsors() : Set.of();
-        AdmissionState state =
-                new AdmissionState(record.with(counters), phase, trusted, sponsors, true, own.hasServed(), 0);
+        Optional<Set<Integer>> electable =
+                facts.raft().map(RaftView::cutTerm).filter(term -> term > 0).map(recovery()::electableAfterCut);
+        AdmissionState state = new AdmissionState(
+                record.with(counters), phase, trusted, sponsors, electable, true, own.hasServed(), 0);
         return new Step(
                 state,
                 Action.RUN,
@@ -457,7 +459,8 @@ public final class AdmissionRule {
     /** Returns a step in which the server trusts no peer. */
     private Step apart(Phase phase, Action action, String notice) {
         boolean runsRaft = before.runsRaft() || action == Action.RUN;
-        AdmissionState state = new AdmissionState(record, phase, Set.of(), Set.of(), runsRaft, false, bootstrapAtMs);
+        AdmissionState state =
+                new AdmissionState(record, phase, Set.of(), Set.of(), Optional.empty(), runsRaft, false, bootstrapAtMs);
         return new Step(
                 state, action, Set.of(), survey.membership(), survey.foreign().keySet(), notice);
     }

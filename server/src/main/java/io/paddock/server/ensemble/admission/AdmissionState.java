@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.admission;
 
 import io.paddock.raft.LogPosition;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -10,6 +11,7 @@ import java.util.Set;
  * @param phase how far the server takes part
  * @param trusted the peers that have confirmed this start, and whose own data is not in doubt
  * @param sponsors the peers that get the vote of a learner although their logs end before its floor
+ * @param electable after a cut of its log, the only servers that it may help to elect
  * @param runsRaft whether an earlier step has let Raft start
  * @param hasServed whether the server has served since its start
  * @param bootstrapAtMs when a new server stops waiting for the remaining ones, or 0 while too few have answered
@@ -19,9 +21,13 @@ public record AdmissionState(
         Phase phase,
         Set<Integer> trusted,
         Set<Integer> sponsors,
+        Optional<Set<Integer>> electable,
         boolean runsRaft,
         boolean hasServed,
         long bootstrapAtMs) {
+    /** Stands for this server in {@link #electable}. */
+    static final int SELF = Integer.MIN_VALUE;
+
     /** Copies the sets. */
     public AdmissionState {
         trusted = Set.copyOf(trusted);
@@ -32,12 +38,24 @@ public record AdmissionState(
     public static AdmissionState atStart(ServerRecord stored, long nowMs) {
         Phase phase = stored.condition() == ServerRecord.Condition.FENCED ? Phase.FENCED : Phase.ASKING;
         return new AdmissionState(
-                stored.with(stored.counters().restarted(nowMs)), phase, Set.of(), Set.of(), false, false, 0);
+                stored.with(stored.counters().restarted(nowMs)),
+                phase,
+                Set.of(),
+                Set.of(),
+                Optional.empty(),
+                false,
+                false,
+                0);
     }
 
     /** Returns the state with another record. */
     public AdmissionState with(ServerRecord changed) {
-        return new AdmissionState(changed, phase, trusted, sponsors, runsRaft, hasServed, bootstrapAtMs);
+        return new AdmissionState(changed, phase, trusted, sponsors, electable, runsRaft, hasServed, bootstrapAtMs);
+    }
+
+    /** Returns the state of a server whose Raft is closing, and that no peer may rely on. */
+    AdmissionState withdrawn() {
+        return new AdmissionState(record, Phase.ASKING, Set.of(), Set.of(), Optional.empty(), true, hasServed, 0);
     }
 
     /** Returns whether the server accepts entries and snapshots from this leader. */
@@ -47,12 +65,18 @@ public record AdmissionState(
 
     /** Returns whether Raft may consider a candidate. A learner votes as if its log had reached its floor. */
     public boolean mayVoteFor(int candidate, LogPosition last) {
-        return mayFollow(candidate) && (!last.isBefore(record.floor()) || sponsors.contains(candidate));
+        return mayFollow(candidate)
+                && isElectable(candidate)
+                && (!last.isBefore(record.floor()) || sponsors.contains(candidate));
     }
 
     /** Returns whether the server may start an election. */
     public boolean mayCampaign() {
-        return phase == Phase.MEMBER;
+        return phase == Phase.MEMBER && isElectable(SELF);
+    }
+
+    private boolean isElectable(int server) {
+        return electable.isEmpty() || electable.get().contains(server);
     }
 
     /** Returns whether the server may count the vote of this peer. */

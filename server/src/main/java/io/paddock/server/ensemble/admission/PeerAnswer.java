@@ -12,9 +12,31 @@ import java.util.stream.Stream;
  * @param announced the highest number that it has announced to the asking server
  * @param isAllowanceSpent see {@link ProbeReply#isAllowanceSpent}
  * @param roster see {@link ProbeReply#roster}
+ * @param trouble see {@link Admission#trouble}
  */
 public record PeerAnswer(
-        ServerReport report, long incarnation, long lastSeen, long announced, boolean isAllowanceSpent, String roster) {
+        ServerReport report,
+        long incarnation,
+        long lastSeen,
+        long announced,
+        boolean isAllowanceSpent,
+        String roster,
+        String trouble) {
+
+    /** Creates the answer of a server with sound files. */
+    public PeerAnswer(
+            ServerReport report,
+            long incarnation,
+            long lastSeen,
+            long announced,
+            boolean isAllowanceSpent,
+            String roster) {
+        this(report, incarnation, lastSeen, announced, isAllowanceSpent, roster, "");
+    }
+
+    PeerAnswer with(String found) {
+        return new PeerAnswer(report, incarnation, lastSeen, announced, isAllowanceSpent, roster, found);
+    }
     /** Returns the answer of a server in this state. */
     public static PeerAnswer of(AdmissionState state, LocalFacts facts, int asker) {
         RollbackCounters counters = state.record().counters();
@@ -61,6 +83,9 @@ public record PeerAnswer(
         fields.put("announced", announced);
         fields.put("allowanceSpent", isAllowanceSpent);
         fields.put("roster", roster);
+        if (!trouble.isEmpty()) {
+            fields.put("trouble", trouble);
+        }
         return fields.text();
     }
 
@@ -89,7 +114,8 @@ public record PeerAnswer(
                 fields.number("lastSeen"),
                 fields.number("announced"),
                 fields.isSet("allowanceSpent"),
-                fields.string("roster"));
+                fields.string("roster"),
+                fields.has("trouble") ? fields.string("trouble") : "");
     }
 
     private static <E> E find(E[] constants, Function<E, String> nameOf, String name) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Decides what replaces the promises that a server has lost. Each result is its next record. */
 record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
@@ -186,6 +187,26 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         sources.removeIf(
                 source -> survey.report(source).branch().orElseThrow().floor().isBefore(record.floor()));
         return isOnlyLog ? others : sources;
+    }
+
+    /**
+     * Returns the servers that have every committed entry which a cut in this term may have removed: those with an entry of
+     * a later leader, and those with the newest log if all voters answer.
+     */
+    Set<Integer> electableAfterCut(long term) {
+        LogPosition best = survey.peersWhere(reply -> reply.report().hasLog()).stream()
+                .filter(voters()::contains)
+                .map(voter -> survey.report(voter).last())
+                .max(Comparator.naturalOrder())
+                .orElse(LogPosition.START);
+        boolean isBestKnown = survey.isComplete() && (absentVoters().isEmpty() || isLossAllowed());
+        Predicate<LogPosition> isEnough = last -> last.term() > term || (isBestKnown && !last.isBefore(best));
+        Set<Integer> electable =
+                survey.peersWhere(reply -> isEnough.test(reply.report().last()));
+        if (isEnough.test(survey.own().last())) {
+            electable.add(AdmissionState.SELF);
+        }
+        return electable;
     }
 
     private ServerRecord learner(long term, LogPosition floor) {

@@ -86,8 +86,9 @@ public record ServerRecord(
     }
 
     /** Returns the record of a server whose log is unreadable. */
-    public ServerRecord withCorruptLog() {
-        return with(Condition.CORRUPT_LOG, "its log is damaged").edited(draft -> draft.task = Task.NONE);
+    public ServerRecord withCorruptLog(String damage) {
+        return with(Condition.CORRUPT_LOG, "its log is damaged (" + damage + ")")
+                .edited(draft -> draft.task = Task.NONE);
     }
 
     /** Returns the record after the server has moved the files that its task names out of the way. */

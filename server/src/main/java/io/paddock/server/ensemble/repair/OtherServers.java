@@ -55,6 +55,14 @@ record OtherServers(int self, Quorum quorum, Map<Integer, PeerStatus> running) {
         return areEnough(this::isReady);
     }
 
+    /** Returns whether sound servers can serve without this one, and vouch for all that it has promised. */
+    boolean canReplaceLog() {
+        List<Integer> sound = running.keySet().stream()
+                .filter(server -> isReady(server) && !isDamaged(server))
+                .toList();
+        return !sound.isEmpty() && quorum.meetsEveryOldAndNewQuorum(sound) && areEnough(sound::contains);
+    }
+
     /** Returns whether so many stores are sound that the corrupt one cannot be the best copy. */
     boolean haveSoundStores() {
         IntPredicate isSound = server -> report(server)

@@ -60,7 +60,7 @@ public final class StoreCondition implements Membership.OwnData {
     private final StoredLog log;
     private final Set<Integer> voters;
     private volatile Optional<PublishedState> opened = Optional.empty();
-    private boolean isLogDamaged;
+    private Optional<String> logDamage = Optional.empty();
     private volatile boolean isBehind;
     private boolean isNew;
     private volatile Optional<String> damage = Optional.empty();
@@ -103,8 +103,9 @@ public final class StoreCondition implements Membership.OwnData {
         if (damage.isEmpty()) {
             DurableFiles.deleteTree(files.replacement());
             // An operator may have chosen the store of a server that has exited for its corrupt log.
-            isLogDamaged |=
-                    DurableFiles.exists(new OrderFile(data.root()).path()) && log.exists() && !isLogWhole(snapshots);
+            if (DurableFiles.exists(new OrderFile(data.root()).path()) && log.exists() && logDamage.isEmpty()) {
+                logDamage = damageOfLog(snapshots);
+            }
         } else if (config.ensemble().isStandalone()) {
             throw needsBackup();
         }
@@ -233,8 +234,8 @@ public final class StoreCondition implements Membership.OwnData {
     }
 
     @Override
-    public boolean isLogDamaged() {
-        return isLogDamaged;
+    public Optional<String> logDamage() {
+        return logDamage;
     }
 
     /** Moves the files that a task of the admission names out of the way. It may be repeated, also after a crash. */
@@ -256,16 +257,16 @@ public final class StoreCondition implements Membership.OwnData {
                 || record.task() == ServerRecord.Task.SET_ASIDE_LOG
                 || record.rollback().isPresent()
                 || config.storage().allowsWipedServer()
-                || (log.exists() && isLogWhole(snapshots));
+                || (log.exists() && damageOfLog(snapshots).isEmpty());
     }
 
-    private boolean isLogWhole(SnapshotFiles snapshots) throws IOException {
+    private Optional<String> damageOfLog(SnapshotFiles snapshots) throws IOException {
         try {
             log.verify(snapshots, appliedIndex());
-            return true;
+            return Optional.empty();
         } catch (DamagedLogException corrupt) {
             LOG.info("{}", corrupt.getMessage());
-            return false;
+            return Optional.of(String.valueOf(corrupt.getMessage()));
         }
     }
 
@@ -274,7 +275,7 @@ public final class StoreCondition implements Membership.OwnData {
         files.setAsideAll(lastEntry);
         snapshots.startEmpty();
         damage = Optional.empty();
-        isLogDamaged = false;
+        logDamage = Optional.empty();
         LOG.warn(
                 "this server fetches the state from the other servers, and keeps its previous files in {}",
                 files.folder());
@@ -294,7 +295,9 @@ public final class StoreCondition implements Membership.OwnData {
         if (damage.isPresent()) {
             try (probes) {
                 probes.open();
+                membership.admission().showDamage(damage);
                 replace(membership, fetch);
+                membership.admission().showDamage(damage);
             }
         }
         Optional<String> lastEntry = files.lastEntryNote().read().filter(text -> text.matches("-?[0-9]{1,18}"));
@@ -370,7 +373,7 @@ public final class StoreCondition implements Membership.OwnData {
     }
 
     /**
-     * Reports that the log is corrupt, see {@link #isLogDamaged}.
+     * Reports that the log is corrupt, see {@link #logDamage}.
      *
      * @throws IOException if no other server has its data
      */
@@ -382,7 +385,7 @@ public final class StoreCondition implements Membership.OwnData {
                     damaged);
         }
         LOG.error("the store of this server is damaged: {}", damaged.getMessage());
-        isLogDamaged = true;
+        logDamage = Optional.of(String.valueOf(damaged.getMessage()));
     }
 
     /** Returns the damage that is known. */

@@ -57,7 +57,13 @@ public final class StoreRepair implements AutoCloseable {
         this.rebuild = condition.rebuild(membership.snapshots());
         this.fetch = condition.fetch(membership.peers(), () -> stop.getCount() == 0);
         this.scan = new StoreScan(
-                published, membership.snapshots(), rebuild.log(), this::tidyUp, stop, condition.periods());
+                published,
+                membership.snapshots(),
+                rebuild.log(),
+                new LogRepair(rebuild.log(), membership, raft, requests, fetch),
+                this::tidyUp,
+                stop,
+                condition.periods());
     }
 
     private void tidyUp() {
@@ -78,14 +84,14 @@ public final class StoreRepair implements AutoCloseable {
     }
 
     private void run(FatalHandler fatal, RestartHandler restart) {
-        Optional<String> damage = condition.damage().or(scan::awaitDamage);
-        if (damage.isEmpty() || stop.getCount() == 0) {
-            return;
-        }
         try {
+            Optional<String> damage = condition.damage().isPresent() ? condition.damage() : scan.awaitDamage();
+            if (damage.isEmpty() || stop.getCount() == 0) {
+                return;
+            }
             raft.dropPriority();
             condition.found(damage.get());
-            requests.reportDamage(damage.get());
+            requests.reportDamage(damage);
             awaitRestart();
             restart.requestRestart(StoreCondition.RESTART_REASON);
         } catch (CancellationException stopped) {

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Checks the store again and again, slowly, so that damage is found before somebody needs the record. For one thread. */
+/** Checks the store and the log again and again, slowly, so that damage is found before somebody needs the record. For one thread. */
 final class StoreScan {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreScan.class);
@@ -32,6 +32,7 @@ final class StoreScan {
     private final PublishedState published;
     private final SnapshotFiles snapshots;
     private final StoredLog log;
+    private final LogRepair logRepair;
     private final Runnable whileIdle;
     private final CountDownLatch stop;
     private final Periods periods;
@@ -47,6 +48,7 @@ final class StoreScan {
             PublishedState published,
             SnapshotFiles snapshots,
             StoredLog log,
+            LogRepair logRepair,
             Runnable whileIdle,
             CountDownLatch stop,
             Periods periods) {
@@ -54,12 +56,13 @@ final class StoreScan {
         this.published = published;
         this.snapshots = snapshots;
         this.log = log;
+        this.logRepair = logRepair;
         this.whileIdle = whileIdle;
         this.stop = stop;
     }
 
-    /** Returns the first damage, or nothing when the scan is stopped. */
-    Optional<String> awaitDamage() {
+    /** Returns the first damage of the store, or nothing when the scan is stopped. */
+    Optional<String> awaitDamage() throws IOException {
         long pauseNanos = FIRST_PAUSE_NANOS;
         while (pause(pauseNanos)) {
             workNanos = 0;
@@ -68,6 +71,7 @@ final class StoreScan {
             if (damage.isPresent()) {
                 return damage;
             }
+            logRepair.check(this::stepDone);
             pauseNanos = Math.min(
                     periods.scanPauseMax().toNanos(),
                     Math.max(periods.scanPauseMin().toNanos(), workNanos * REST_AFTER_A_PASS));
@@ -76,10 +80,11 @@ final class StoreScan {
     }
 
     /** A transfer ends the pause: if the receiver refuses the snapshot, only a pass here gets it a sound one. */
-    private boolean pause(long nanos) {
+    private boolean pause(long nanos) throws IOException {
         long begin = System.nanoTime();
         while (rest(LOOK_NANOS)) {
             whileIdle.run();
+            logRepair.proceed();
             if (System.nanoTime() - begin >= nanos || snapshots.transfers() != transfersSeen) {
                 transfersSeen = snapshots.transfers();
                 return true;

@@ -40,6 +40,8 @@ public enum FourLetterCommand {
     STAT,
     /** Sets the trace mask; eight bytes follow. */
     STMK,
+    /** Paddock's own: what is wrong with the files of a server that does not serve. */
+    WAIT,
     /** Watches by session. */
     WCHC,
     /** Watches by path. */

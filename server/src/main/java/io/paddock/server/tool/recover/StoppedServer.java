@@ -75,7 +75,7 @@ final class StoppedServer {
             log = Optional.of(StoppedLog.view(raft, applied));
         } catch (DamagedLogException corrupt) {
             remarks.add(corrupt.getMessage());
-            record = stored.withCorruptLog();
+            record = stored.withCorruptLog(String.valueOf(corrupt.getMessage()));
         }
         if (!stored.reason().isEmpty()) {
             remarks.add(stored.reason());
@@ -89,8 +89,8 @@ final class StoppedServer {
                 0,
                 0);
         Phase phase = stored.condition() == ServerRecord.Condition.FENCED ? Phase.FENCED : phaseOf(record, content);
-        ServerReport report =
-                ServerReport.of(new AdmissionState(record, phase, Set.of(), Set.of(), false, false, 0), facts);
+        ServerReport report = ServerReport.of(
+                new AdmissionState(record, phase, Set.of(), Set.of(), Optional.empty(), false, false, 0), facts);
         // After a crash, the store can be far behind the log.
         return new ServerCopy(
                 raft.self(),

@@ -72,7 +72,7 @@ class HealthCheckTest {
     }
 
     private static Health check(List<Member> members, int format, Instant now) {
-        return HealthCheck.of(members, new AdmissionCheck(Map.of(), Map.of()), observer(0), format, now);
+        return HealthCheck.of(members, new AdmissionCheck(Map.of(), Map.of(), Map.of()), observer(0), format, now);
     }
 
     /** Returns server 1, which the silent ones among the others have not answered for this time. */
@@ -82,7 +82,11 @@ class HealthCheckTest {
 
     private static Health unansweredFor(long ms, Member... members) {
         return HealthCheck.of(
-                List.of(members), new AdmissionCheck(Map.of(), Map.of()), observer(ms), EnsembleFormat.CURRENT, NOW);
+                List.of(members),
+                new AdmissionCheck(Map.of(), Map.of(), Map.of()),
+                observer(ms),
+                EnsembleFormat.CURRENT,
+                NOW);
     }
 
     /** Returns server 1 as the leader. Each follower is given as the times for which it is silent and stuck. */
@@ -334,7 +338,7 @@ class HealthCheckTest {
 
     @Test
     void membersAndListedServersOfAnotherEnsembleAreCritical() {
-        Health health = admitted(silent(3, true), new AdmissionCheck(Map.of(), Map.of(3, 0xabL, 4, 0xabL)));
+        Health health = admitted(silent(3, true), new AdmissionCheck(Map.of(), Map.of(3, 0xabL, 4, 0xabL), Map.of()));
 
         assertThat(health.status()).isEqualTo("critical");
         assertThat(health.problems())
@@ -376,7 +380,7 @@ class HealthCheckTest {
                 rollback,
                 Optional.empty(),
                 false);
-        return new AdmissionCheck(Map.of(3, report), Map.of());
+        return new AdmissionCheck(Map.of(3, report), Map.of(), Map.of());
     }
 
     @ParameterizedTest

@@ -143,17 +143,17 @@ class FourLetterCommandsTest {
             case RUOK -> assertThat(answer).isEqualTo("imok");
             case ISRO -> assertThat(answer).isEqualTo("null");
             case HASH -> assertThat(answer).isEqualTo(excuse);
-            case GTMK, STMK, ENVI, TELNET_CLOSE, DGST, RAFT ->
+            case GTMK, STMK, ENVI, TELNET_CLOSE, DGST, RAFT, WAIT ->
                 assertThat(answer).doesNotContain(excuse);
             default -> assertThat(answer).isEqualTo(excuse + "\n");
         }
     }
 
     @Test
-    void withoutAWhitelistOnlySrvrIsAnswered() throws ConfigException {
+    void withoutAWhitelistOnlySrvrAndWaitAreAnswered() throws ConfigException {
         server = new ObservedServer("dataDir=/d\nclientPort=1");
 
-        assertThat(allowed()).containsExactly("srvr");
+        assertThat(allowed()).containsExactly("srvr", "wait");
         assertThat(answer(FourLetterCommand.RUOK))
                 .isEqualTo("ruok is not executed because it is not in the whitelist.\n");
         assertThat(answer(FourLetterCommand.TELNET_CLOSE))
@@ -162,10 +162,10 @@ class FourLetterCommandsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'4lw.commands.whitelist=stat, ruok',ruok srvr stat",
-        "'4lw.commands.whitelist=',srvr",
-        "'4lw.commands.whitelist=nope',srvr",
-        "'readonlymode.enabled=true',isro srvr"
+        "'4lw.commands.whitelist=stat, ruok',ruok srvr stat wait",
+        "'4lw.commands.whitelist=',srvr wait",
+        "'4lw.commands.whitelist=nope',srvr wait",
+        "'readonlymode.enabled=true',isro srvr wait"
     })
     void theWhitelistEnablesCommandsInAdditionToSrvr(String line, String expected) throws ConfigException {
         server = new ObservedServer("dataDir=/d\nclientPort=1\n" + line);

@@ -7,6 +7,7 @@ import io.paddock.raft.RaftMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -27,7 +28,7 @@ record ModelRaft(ModelWorld world) {
     }
 
     private static AdmissionState asMember(AdmissionState state, Set<Integer> trusted) {
-        return new AdmissionState(state.record(), Phase.MEMBER, trusted, Set.of(), true, false, 0);
+        return new AdmissionState(state.record(), Phase.MEMBER, trusted, Set.of(), Optional.empty(), true, false, 0);
     }
 
     private static boolean reaches(ModelServer from, ModelServer to) {

@@ -213,7 +213,7 @@ final class ModelServer {
         LogMembership members =
                 new LogMembership(logMembership().servers(), logMembership().quorum(), log.last());
         Optional<RaftView> raft = runsRaft
-                ? Optional.of(new RaftView(term, log.last(), flushed().last(), members, leads, currentWith != 0))
+                ? Optional.of(new RaftView(term, log.last(), flushed().last(), members, leads, currentWith != 0, 0))
                 : Optional.empty();
         return new LocalFacts(settings, diskAtStart, store.clusterId(), raft, order, nowMs, random());
     }

@@ -89,7 +89,7 @@ final class RollbackTest {
                 new AdmissionSettings(self, Scenario.lines("1 2 3"), Set.of()),
                 new LocalFacts.Disk(LogContent.ENTRIES, last.term(), last, CLUSTER),
                 CLUSTER,
-                Optional.of(new RaftView(last.term(), last, last, members, false, false)),
+                Optional.of(new RaftView(last.term(), last, last, members, false, false, 0)),
                 Optional.empty(),
                 nowMs,
                 0);

@@ -270,7 +270,7 @@ class PeerChannelTest {
                 Wait.until("the loss", () -> restored.admission().isLost());
 
                 assertThat(restored.admission().state().record().loss())
-                        .contains("server 1 has seen a later start of it");
+                        .contains("server 1 has seen a later start of it than its identity file records");
             }
         }
     }

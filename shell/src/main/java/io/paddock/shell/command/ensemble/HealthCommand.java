@@ -13,6 +13,8 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.tree.ZnodePaths;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -86,6 +88,11 @@ public final class HealthCommand implements ShellCommand {
                 throw OperatorRequest.unsupported(server);
             }
             report = found.get();
+        } catch (ShellFailure failed) {
+            if (failed.status() == ExitStatus.NO_CONNECTION) {
+                troubles(call).forEach(call.output()::remark);
+            }
+            throw failed;
         }
         if (call.output().isJson()) {
             call.output().json(report.json());
@@ -105,6 +112,7 @@ public final class HealthCommand implements ShellCommand {
         if (serving.isEmpty()) {
             remarks.add(
                     "None of these servers serves clients. Start a majority of the ensemble; the console of a running server shows which servers it reaches.");
+            remarks.addAll(troubles(call));
         }
         for (ServerReport server : serving) {
             try (OtherSession session = call.session().openWithoutRoot(server.address())) {
@@ -117,6 +125,22 @@ public final class HealthCommand implements ShellCommand {
             }
         }
         return Optional.empty();
+    }
+
+    /** Without a quorum there is no session, so each server reports its own files. Servers that are down have none. */
+    private static List<String> troubles(Invocation call) {
+        return call.session().addresses().stream()
+                .flatMap(address -> troubleOf(call, address).lines())
+                .toList();
+    }
+
+    private static String troubleOf(Invocation call, InetSocketAddress address) {
+        try {
+            String answer = call.session().ask(address, "wait");
+            return answer.startsWith("Server ") ? answer : "";
+        } catch (IOException downOrUnknownCommand) {
+            return "";
+        }
     }
 
     private static Result measure(Invocation call, ServerReport server, String parent) throws InterruptedException {

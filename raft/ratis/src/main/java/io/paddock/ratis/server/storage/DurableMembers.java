@@ -1,7 +1,7 @@
 package io.paddock.ratis.server.storage;
 
 import io.paddock.ratis.proto.RaftProtos.LogEntryProto;
-import io.paddock.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import io.paddock.ratis.server.raftlog.segmented.FlushMark;
 import io.paddock.ratis.util.AtomicFileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -30,8 +30,10 @@ final class DurableMembers {
 
     private static long storedIndex(Path file) throws IOException {
         try {
-            return LogEntryProto.parseFrom(Files.readAllBytes(file)).getIndex();
-        } catch (NoSuchFileException | InvalidProtocolBufferException useless) {
+            return MembersFile.decode(Files.readAllBytes(file))
+                    .map(LogEntryProto::getIndex)
+                    .orElse(-1L);
+        } catch (NoSuchFileException absent) {
             return -1;
         }
     }
@@ -39,7 +41,8 @@ final class DurableMembers {
     private static void write(RaftStorageImpl storage, LogEntryProto members) throws IOException {
         try (OutputStream out =
                 new AtomicFileOutputStream(storage.getStorageDir().getMetaConfFile())) {
-            members.writeTo(out);
+            out.write(MembersFile.encode(members));
         }
+        FlushMark.MEMBERS.raise(storage.getStorageDir().getCurrentDir().toPath(), members.getIndex());
     }
 }

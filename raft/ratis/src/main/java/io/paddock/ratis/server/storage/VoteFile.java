@@ -2,6 +2,7 @@ package io.paddock.ratis.server.storage;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.paddock.ratis.server.raftlog.segmented.FlushMark;
 import io.paddock.ratis.util.AtomicFileOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -21,6 +22,9 @@ public final class VoteFile {
         try (OutputStream out = new AtomicFileOutputStream(file)) {
             out.write(encode(vote.getTerm(), vote.getVotedFor().toString()));
         }
+        FlushMark.VOTE.raise(
+                file.getAbsoluteFile().getParentFile().toPath(),
+                rank(vote.getTerm(), vote.getVotedFor().toString()));
         return vote;
     }
 
@@ -47,6 +51,11 @@ public final class VoteFile {
      * @throws IllegalArgumentException if the file is corrupt
      */
     public static long termIn(byte[] file) throws IOException {
+        return rankIn(file) / 2;
+    }
+
+    /** Like {@link #termIn}, but returns the value for {@link FlushMark#VOTE}. */
+    public static long rankIn(byte[] file) throws IOException {
         Properties stored = new Properties();
         stored.load(new StringReader(new String(file, UTF_8)));
         String votedFor = stored.getProperty("votedFor");
@@ -58,7 +67,11 @@ public final class VoteFile {
         if (!isOfEarlierRelease && !checksum(term, votedFor).equals(stored.getProperty("checksum"))) {
             throw new IllegalArgumentException("its checksum is wrong");
         }
-        return term;
+        return rank(term, votedFor);
+    }
+
+    private static long rank(long term, String votedFor) {
+        return 2 * term + (votedFor.isEmpty() ? 0 : 1);
     }
 
     private static String lines(long term, String votedFor) {

@@ -91,8 +91,19 @@ final class BufferedWriteChannel implements Closeable {
 
     private void write(ByteBuffer bytes) throws IOException {
         forced = false;
-        while (bytes.hasRemaining()) {
-            position += channel.write(bytes);
+        long begin = position;
+        try {
+            while (bytes.hasRemaining()) {
+                position += channel.write(bytes);
+            }
+        } catch (IOException failed) {
+            // On a full disk, half a record would make the next start doubt the end of its log.
+            try (channel) {
+                channel.truncate(begin);
+            } catch (IOException alsoFailed) {
+                failed.addSuppressed(alsoFailed);
+            }
+            throw failed;
         }
         size = Math.max(size, position);
     }

@@ -25,6 +25,7 @@ final class FlushedAppend {
 
     /** Entries after the truncation count as not flushed, even if earlier ones with the same indices were. */
     static SegmentedRaftLog.Task truncate(SegmentedRaftLogWorker writer, TruncationSegments segments, long index) {
+        writer.addIOTask(new LowerMark(writer, index - 1));
         SegmentedRaftLog.Task cut = writer.truncate$ratis(segments, index);
         writer.pendingCuts.add(cut, index);
         CompletableFuture<Void> unused =

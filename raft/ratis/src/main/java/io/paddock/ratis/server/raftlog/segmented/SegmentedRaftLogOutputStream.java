@@ -26,11 +26,13 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
     private static final int SUM_BYTES = Integer.BYTES;
 
     private final String name;
-    private final FlushMark mark;
+    private final FileChannel mark;
     private final BufferedWriteChannel out;
     private final PureJavaCrc32C sum = new PureJavaCrc32C();
     private final long segmentBytesMax;
     private final long preallocatedBytes;
+    private long lastIndex = FlushMark.NONE;
+    private long markedIndex = FlushMark.NONE;
 
     public SegmentedRaftLogOutputStream(
             File file, boolean append, long segmentBytesMax, long preallocatedBytes, ByteBuffer buffer)
@@ -38,12 +40,10 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
         this.name = "SegmentedRaftLogOutputStream(" + file.getName() + ")";
         this.segmentBytesMax = segmentBytesMax;
         this.preallocatedBytes = preallocatedBytes;
-        this.mark = FlushMark.begin(file.toPath());
+        this.mark = FlushMark.open(file.getAbsoluteFile().getParentFile().toPath());
         try {
             this.out = BufferedWriteChannel.open(file, append, buffer);
-            if (append) {
-                mark.set(out.position());
-            } else {
+            if (!append) {
                 out.writeToChannel(SegmentedRaftLogFormat.getHeaderBytebuffer());
                 out.flush();
                 DurableNames.force(file.toPath());
@@ -72,12 +72,20 @@ public final class SegmentedRaftLogOutputStream implements Closeable {
             sum.update(buffer.duplicate().flip().position(begin));
             buffer.putInt((int) sum.getValue());
         });
+        lastIndex = entry.getIndex();
     }
 
     /** All that was written is on disk when this returns. */
     public void flush() throws IOException {
         out.flush();
-        mark.set(out.position());
+        if (lastIndex != markedIndex) {
+            FlushMark.ENTRY.write(mark, lastIndex);
+            if (markedIndex == FlushMark.NONE) {
+                // The loss of the whole segment then shows after a power loss too.
+                mark.force(false);
+            }
+            markedIndex = lastIndex;
+        }
     }
 
     /** Flushes before it returns; Ratis calls it where {@code raft.server.log.async-flush.enabled} is set, which Paddock does not. */

@@ -110,22 +110,23 @@ class SegmentedRaftLogOutputStreamTest {
     }
 
     @Test
-    void theMarkFollowsFlushesAndBelongsToOneFile() throws IOException {
+    void theMarkFollowsFlushes() throws IOException {
         try (SegmentedRaftLogOutputStream out = open(false)) {
-            write(out, entry(0, 100));
-            out.write(entry(1, 100));
-            assertThat(FlushMark.of(file.toPath())).isEqualTo(119);
-            assertThat(HexFormat.of().formatHex(Files.readAllBytes(directory.resolve("flushed"))))
-                    .isEqualTo("0000000000000077" + "9b8496b3");
+            write(out, entry(7, 100));
+            out.write(entry(8, 100));
+            assertThat(FlushMark.ENTRY.in(directory)).isEqualTo(7);
         }
-        Files.writeString(directory.resolve("flushed"), "damaged and too long");
-        open(true).close();
-        assertThat(FlushMark.of(file.toPath())).isEqualTo(file.length());
-        assertThat(FlushMark.of(directory.resolve("log_inprogress_1"))).isZero();
+        FlushMark.VOTE.raise(directory, 5);
+        FlushMark.MEMBERS.raise(directory, 3);
+        assertThat(HexFormat.of().formatHex(Files.readAllBytes(directory.resolve("flushed"))))
+                .isEqualTo("000000000000000826f1ab1b000000000000000514a6120b00000000000000036e39b0cd");
+    }
 
-        SegmentedRaftLogOutputStream replacing = open(false);
-        try (replacing) {
-            assertThat(FlushMark.of(file.toPath())).isZero();
+    @Test
+    void theMarkOfAnEarlierReleaseCountsAsNone() throws IOException {
+        Files.write(directory.resolve("flushed"), HexFormat.of().parseHex("00000000000000779b8496b3"));
+        for (FlushMark mark : FlushMark.values()) {
+            assertThat(mark.in(directory)).isEqualTo(FlushMark.NONE);
         }
     }
 

@@ -1,0 +1,90 @@
+package io.paddock.raft.ratis;
+
+import io.paddock.raft.DamagedLogException;
+import io.paddock.raft.SnapshotFiles;
+import io.paddock.ratis.server.raftlog.segmented.FlushMark;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/** Checks that the device still has the vote, the membership and all flushed entries, while Ratis runs. For one thread. */
+public final class LogScan {
+    private static final int STEP_BYTES = 1 << 16;
+
+    private final Path directory;
+    private final SnapshotFiles snapshots;
+    private final ByteBuffer block = DeviceInput.newBlock();
+
+    /** Creates a scan without reading the disk. */
+    public LogScan(StoredLog log, SnapshotFiles snapshots) {
+        this.directory = log.directory();
+        this.snapshots = snapshots;
+    }
+
+    /**
+     * Returns the first damage. It counts only if a second pass agrees, because Ratis renames, truncates and purges files
+     * meanwhile.
+     *
+     * @param stepDone runs after each small step; false ends the scan without a result
+     */
+    public Optional<String> run(BooleanSupplier stepDone) throws IOException {
+        Optional<String> found = pass(stepDone);
+        return found.isPresent() && found.equals(pass(stepDone)) ? found : Optional.empty();
+    }
+
+    private Optional<String> pass(BooleanSupplier stepDone) throws IOException {
+        try {
+            MetadataFiles metadata = new MetadataFiles(directory);
+            metadata.term(file -> DeviceInput.readAll(file, block));
+            metadata.members(file -> DeviceInput.readAll(file, block));
+            checkEntries(stepDone);
+            return Optional.empty();
+        } catch (DamagedLogException damage) {
+            return Optional.of(String.valueOf(damage.getMessage()));
+        }
+    }
+
+    private void checkEntries(BooleanSupplier stepDone) throws IOException {
+        long flushed = FlushMark.ENTRY.in(directory);
+        List<LogFiles.Segment> segments = LogFiles.segments(directory);
+        if (segments.isEmpty() && flushed > snapshots.newestIndex()) {
+            LogTailCheck.requireFlushed(directory, snapshots.newestIndex());
+        }
+        for (int i = 0; i < segments.size(); i++) {
+            long last = i + 1 < segments.size()
+                    ? Math.min(flushed, segments.get(i + 1).first() - 1)
+                    : flushed;
+            if (!check(segments.get(i), last, stepDone)) {
+                return;
+            }
+        }
+    }
+
+    /** Returns false if the scan must end. */
+    private boolean check(LogFiles.Segment segment, long last, BooleanSupplier stepDone) throws IOException {
+        Path file = segment.file();
+        try (SegmentReader reader =
+                new SegmentReader(Files.size(file), DeviceInput.open(file, block), segment.first())) {
+            long rested = 0;
+            while (reader.lastIndex() < last && reader.next()) {
+                if (reader.bytes() - rested >= STEP_BYTES) {
+                    rested = reader.bytes();
+                    if (!stepDone.getAsBoolean()) {
+                        return false;
+                    }
+                }
+            }
+            if (reader.lastIndex() < Math.min(last, FlushMark.ENTRY.in(directory))) {
+                throw LogTailCheck.damaged(segment, reader);
+            }
+            return stepDone.getAsBoolean();
+        } catch (NoSuchFileException purgedOrRenamed) {
+            return true;
+        }
+    }
+}

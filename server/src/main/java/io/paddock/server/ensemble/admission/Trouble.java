@@ -1,0 +1,40 @@
+package io.paddock.server.ensemble.admission;
+
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** Describes for operators what is wrong with the files of a server. Anybody may read that, so it names no directories. */
+public final class Trouble {
+    /** Applies to every description. */
+    public static final String REMEDY =
+            "Start all voters and keep them running. If they have lost their data too, run `paddock recover`; see docs/operate/runbooks/corrupt-files.md.";
+
+    private static final Pattern DIRECTORIES = Pattern.compile("[^\\s(]*/");
+    private static final int CHARACTERS_MAX = 400;
+
+    private Trouble() {}
+
+    /**
+     * Returns one line, or an empty string if nothing is wrong.
+     *
+     * @param damage the corruption that a check has found since the start
+     */
+    static String of(AdmissionState state, Optional<String> damage) {
+        if (state.phase() == Phase.WAITING && state.record().condition() != ServerRecord.Condition.NEW) {
+            return "has lost data: " + shown(AdmissionRule.lossOf(state.record()));
+        }
+        if (state.phase() == Phase.FENCED) {
+            return "";
+        }
+        if (state.electable().filter(Set::isEmpty).isPresent()) {
+            return "has cut an unreadable end off its newest file log_*, and elects no leader until all voters answer";
+        }
+        return damage.map(found -> "has a corrupt file: " + shown(found)).orElse("");
+    }
+
+    private static String shown(String text) {
+        String line = DIRECTORIES.matcher(text).replaceAll("").replaceAll("\\p{Cntrl}", " ");
+        return line.substring(0, Math.min(line.length(), CHARACTERS_MAX));
+    }
+}
