@@ -61,7 +61,7 @@ final class ScenarioCommandTest {
         int status = run("--scenarios " + names + " --schedules 1 --recovery 300");
 
         assertThat(status).as(output()).isIn(0, 3);
-        assertThat(output()).contains("violation: 0", "\nsame: ");
+        assertThat(output()).contains("violation: 0", "\nsame: ", "Both systems kept their guarantees", " restart ");
     }
 
     @Test

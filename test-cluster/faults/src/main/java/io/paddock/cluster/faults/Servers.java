@@ -29,12 +29,14 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 
@@ -56,6 +58,7 @@ public final class Servers implements AutoCloseable {
     private final Map<Integer, VoteChecker> votes = new TreeMap<>();
     private final Map<Integer, Long> readBytes = new TreeMap<>();
     private final Map<Integer, FaultyMachine> machines = new TreeMap<>();
+    private final Map<Integer, Long> startedNanos = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
     private final Set<Integer> reserved = new TreeSet<>();
@@ -339,11 +342,17 @@ public final class Servers implements AutoCloseable {
         arguments.add(network.jvmArgument(id));
         arguments.addAll(hosts.jvmArguments(id));
         synchronized (this) {
+            startedNanos.put(id, System.nanoTime());
             ensemble.server(id).startWith(arguments);
             network.join(id);
         }
         long pid = ensemble.server(id).pid();
         CompletableFuture<Void> unused = ensemble.server(id).onExit().thenRun(() -> refuseConnections(id, pid));
+    }
+
+    /** Returns the {@link System#nanoTime} of a server's last {@link #start(int, List) start}. */
+    public long startedNanos(int id) {
+        return Objects.requireNonNull(startedNanos.get(id));
     }
 
     /** The machine of a process that has ended refuses connections, unless the next process has started. */

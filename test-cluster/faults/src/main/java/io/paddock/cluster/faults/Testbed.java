@@ -2,7 +2,9 @@ package io.paddock.cluster.faults;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ReleasedBuild;
+import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.clients.Pace;
+import io.paddock.cluster.faults.clients.SyncProbe;
 import io.paddock.cluster.faults.machine.FaultyMachine;
 import io.paddock.cluster.time.DeadlinePassedException;
 import java.io.IOException;
@@ -109,6 +111,7 @@ public final class Testbed implements AutoCloseable {
             try {
                 clients.abandonSessions("abandoned");
                 faults.run();
+                checkSyncs();
                 clients.shared().awaitSessions(options.nextStep());
                 clients.stop();
                 clients.check();
@@ -116,6 +119,20 @@ public final class Testbed implements AutoCloseable {
                 failure = Optional.of(early.getMessage() + (early.getCause() == null ? "" : ": " + early.getCause()));
             }
             return clients.evidence(failure);
+        }
+    }
+
+    /** The later checks need sync, so they would only time out, as they do on a busy machine. */
+    private void checkSyncs() throws InterruptedException {
+        Duration limit = Duration.ofSeconds(options.recoverySeconds());
+        for (ServerProcess server : servers.all()) {
+            if (server.isAlive() && SyncProbe.hangs(server.address(), limit, options.nextStep())) {
+                servers.add(
+                        "sync",
+                        "server " + server.id() + " accepts writes after the faults, but completes no sync within "
+                                + limit.toSeconds() + " s");
+                throw new IllegalStateException("the remaining checks need sync");
+            }
         }
     }
 

@@ -1,12 +1,19 @@
 package io.paddock.cluster.compare.report;
 
+import io.paddock.cluster.ensemble.ClassLocation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Formats a report as one page that has no scripts and loads nothing. Owned by one thread; used once. */
 final class HtmlReport {
+    private static final String BACKGROUND = "docs/learn/zab-and-raft.md";
+
     private final Markup page = new Markup();
     private final Report report;
 
@@ -23,6 +30,9 @@ final class HtmlReport {
             page.add(new String(head.readAllBytes(), StandardCharsets.UTF_8), report.title());
         }
         page.add("<body><main><h1>{}</h1>", report.title());
+        if (report.load().isPresent()) {
+            addSummary();
+        }
         addTotals();
         addTable();
         MarginTable margins = new MarginTable(report);
@@ -34,6 +44,31 @@ final class HtmlReport {
         report.facts().forEach((name, value) -> page.add("<dt>{}</dt><dd>{}</dd>", name, value));
         page.add("</dl></section></main></body></html>");
         return page.text();
+    }
+
+    private void addSummary() {
+        page.add("<section class=\"summary\">");
+        for (Summary.Statement statement : Summary.of(report)) {
+            page.add("<h3>{}</h3><ul>", statement.text());
+            statement.details().forEach(detail -> page.add("<li>{}", detail));
+            page.add("</ul>");
+        }
+        page.add("<p>A <mark>marked</mark> value in the table is better by more than the noise.");
+        page.add("The verdict is only about guarantees and answers.");
+        page.add(
+                "<a href=\"{}\">ZAB and Raft</a> ({}) explains the differences.</p></section>",
+                backgroundLink(),
+                BACKGROUND);
+    }
+
+    /** The manual has no public address, so the link leads into this checkout or installation. */
+    private static String backgroundLink() {
+        return Stream.iterate(ClassLocation.of(HtmlReport.class), Objects::nonNull, Path::getParent)
+                .map(directory -> directory.resolve(BACKGROUND))
+                .filter(Files::exists)
+                .findFirst()
+                .map(file -> file.toUri().toString())
+                .orElse(BACKGROUND);
     }
 
     private void addTotals() {
@@ -63,7 +98,11 @@ final class HtmlReport {
             for (int i = 0; i < section.sides().size(); i++) {
                 Side side = section.sides().get(i);
                 page.add(i == 0 ? "<td>{}" : "<tr><td>{}", side.system());
-                columns.forEach(column -> page.add("<td class=\"number\">{}", side.cell(column)));
+                columns.forEach(column -> page.add(
+                        report.isBetter(section, side, column)
+                                ? "<td class=\"number\"><mark>{}</mark>"
+                                : "<td class=\"number\">{}",
+                        side.cell(column)));
             }
         }
         page.add("</table></section>");
@@ -91,7 +130,7 @@ final class HtmlReport {
         page.add("<section id=\"{}\"><h2>{}", section.name(), section.name());
         addBadge(section.verdict());
         page.add("</h2><p>{}</p>", section.description());
-        for (String note : section.notes()) {
+        for (String note : section.notesAndWarnings()) {
             page.add(note.contains("\n") ? "<pre>{}</pre>" : "<p class=\"note\">{}</p>", note);
         }
         TimelineChart.draw(section.sides(), page);

@@ -18,8 +18,20 @@ final class JsonReport {
         fields.put("exit_status", report.exitStatus());
         fields.put("facts", report.facts());
         fields.put("sections", report.sections().stream().map(JsonReport::section));
+        report.load().ifPresent(load -> {
+            fields.put("overloaded", load.isOverloaded());
+            fields.put("advantages", report.advantages().stream().map(JsonReport::advantage));
+        });
         JsonWriter writer = new JsonWriter(Character::isISOControl, c -> String.format("\\u%04x", (int) c));
         return writer.text(fields, JsonLayout.INDENTED) + "\n";
+    }
+
+    private static Map<String, Object> advantage(Advantage advantage) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("section", advantage.scenario());
+        fields.put("system", advantage.system());
+        fields.put("measurement", advantage.metric().column().replace(' ', '_'));
+        return fields;
     }
 
     private static Map<String, Object> section(Section section) {
@@ -27,7 +39,7 @@ final class JsonReport {
         fields.put("name", section.name());
         fields.put("description", section.description());
         fields.put("verdict", section.verdict().key());
-        fields.put("notes", section.notes());
+        fields.put("notes", section.notesAndWarnings());
         fields.put("sides", section.sides().stream().map(JsonReport::side));
         return fields;
     }

@@ -1,6 +1,7 @@
 package io.paddock.cluster.compare.report;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * One scenario, script or replay in a report.
@@ -10,11 +11,33 @@ import java.util.List;
  * @param verdict the result
  * @param notes the reasons for the verdict; a note of several lines, such as a script, keeps its layout
  * @param sides what each system did; may be empty
+ * @param warnings findings that deserve attention whatever the verdict
  */
-public record Section(String name, String description, Verdict verdict, List<String> notes, List<Side> sides) {
+public record Section(
+        String name, String description, Verdict verdict, List<String> notes, List<Side> sides, List<String> warnings) {
     /** Copies the lists. */
     public Section {
         notes = List.copyOf(notes);
         sides = List.copyOf(sides);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Creates a section without warnings. */
+    public Section(String name, String description, Verdict verdict, List<String> notes, List<Side> sides) {
+        this(name, description, verdict, notes, sides, List.of());
+    }
+
+    /** Returns the same section with this as its only warning. */
+    public Section withWarning(String warning) {
+        return new Section(name, description, verdict, notes, sides, List.of(warning));
+    }
+
+    List<String> notesAndWarnings() {
+        return Stream.concat(notes.stream(), warnings.stream()).toList();
+    }
+
+    /** Returns whether two systems completed the run and kept their guarantees. */
+    boolean isComparable() {
+        return sides.size() == 2 && (verdict == Verdict.SAME || verdict == Verdict.DOCUMENTED_DIFFERENCE);
     }
 }

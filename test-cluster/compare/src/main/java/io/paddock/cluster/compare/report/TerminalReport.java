@@ -5,22 +5,29 @@ import io.paddock.cluster.text.TextTable.Cell;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Formats a report as tables, followed by the reasons for each verdict other than "same". */
+/** Formats a report as its summary, tables, and the reasons for each verdict other than "same". */
 final class TerminalReport {
     private TerminalReport() {}
 
     static String of(Report report) {
-        StringBuilder text = new StringBuilder("\n" + report.title() + "\n\n" + table(report));
+        StringBuilder text = new StringBuilder("\n" + report.title() + "\n\n");
+        for (Summary.Statement statement : Summary.of(report)) {
+            text.append(statement.text()).append('\n');
+            statement.details().forEach(detail -> text.append(detail.indent(2)));
+            text.append('\n');
+        }
+        text.append(measurements(report));
         MarginTable margins = new MarginTable(report);
         if (!margins.sections().isEmpty()) {
             text.append("\n" + MarginTable.TITLE + "\n\n" + table(margins) + "\n" + MarginTable.LEGEND);
         }
         for (Section section : report.sections()) {
-            if (section.verdict() != Verdict.SAME) {
+            if (section.verdict() != Verdict.SAME || !section.warnings().isEmpty()) {
                 text.append("\n" + section.name() + ": " + section.verdict().title() + "\n");
-                section.notes().forEach(note -> text.append(note.indent(2)));
+                section.notesAndWarnings().forEach(note -> text.append(note.indent(2)));
             }
         }
         text.append(Arrays.stream(Verdict.values())
@@ -30,8 +37,18 @@ final class TerminalReport {
         return PlainText.forTerminal(text.toString());
     }
 
-    private static String table(Report report) {
-        List<String> columns = report.columns();
+    /** Times and counts together would be too wide for a terminal. */
+    private static String measurements(Report report) {
+        Map<Boolean, List<String>> byIsTime =
+                report.columns().stream().collect(Collectors.partitioningBy(Metric::isTime));
+        if (report.load().isEmpty() || byIsTime.containsValue(List.of())) {
+            return table(report, report.columns());
+        }
+        return table(report, byIsTime.get(true)) + "\n" + table(report, byIsTime.get(false))
+                + "\n* Better by more than the noise. The verdict is only about guarantees and answers.\n";
+    }
+
+    private static String table(Report report, List<String> columns) {
         List<String> upper = new ArrayList<>(List.of("", "", ""));
         List<String> lower = new ArrayList<>(List.of("", "verdict", "system"));
         for (String column : columns) {
@@ -51,7 +68,8 @@ final class TerminalReport {
             for (Side side : section.sides()) {
                 List<Cell> cells = new ArrayList<>(start);
                 cells.add(Cell.of(side.system()));
-                columns.forEach(column -> cells.add(Cell.of(side.cell(column))));
+                columns.forEach(column ->
+                        cells.add(Cell.of((report.isBetter(section, side, column) ? "*" : "") + side.cell(column))));
                 table.line(cells);
                 start = List.of(Cell.of(""), Cell.of(""));
             }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /** The events and findings of one scenario on one system. Guarded by its own lock. */
@@ -17,6 +18,7 @@ final class Journal {
     private final List<String> failures = new ArrayList<>();
     private long startNanos = System.nanoTime();
     private int lostWrites;
+    private OptionalLong longestRestartMs = OptionalLong.empty();
 
     /** Sets the origin of the timeline. */
     synchronized void start() {
@@ -43,6 +45,15 @@ final class Journal {
 
     synchronized void add(Margin margin) {
         margins.add(margin);
+    }
+
+    /** Records the time from the start of a server's process until it served. */
+    synchronized void restart(long ms) {
+        longestRestartMs = OptionalLong.of(Math.max(ms, longestRestartMs.orElse(0)));
+    }
+
+    synchronized OptionalLong longestRestartMs() {
+        return longestRestartMs;
     }
 
     synchronized void answer(Question question, boolean isYes) {

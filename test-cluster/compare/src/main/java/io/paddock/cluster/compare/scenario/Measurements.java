@@ -1,6 +1,7 @@
 package io.paddock.cluster.compare.scenario;
 
 import io.paddock.cluster.compare.report.Mark;
+import io.paddock.cluster.compare.report.Metric;
 import io.paddock.cluster.compare.report.Side;
 import io.paddock.cluster.faults.Evidence;
 import io.paddock.cluster.faults.check.Anomalies;
@@ -8,6 +9,7 @@ import io.paddock.cluster.faults.check.RegisterOperation;
 import io.paddock.cluster.history.Fate;
 import io.paddock.cluster.workload.OfficialClient;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,15 +41,26 @@ final class Measurements {
         long endMs = journal.ms(evidence.endNanos());
 
         Map<String, Long> numbers = new LinkedHashMap<>();
-        numbers.put("write pause ms", longestGap(acknowledged, endMs));
+        numbers.put(Metric.WRITE_PAUSE.column(), longestGap(acknowledged, endMs));
+        journal.longestRestartMs().ifPresent(ms -> numbers.put(Metric.RESTART.column(), ms));
+        numbers.put(
+                Metric.STALE_AGE.column(),
+                Anomalies.greatestStaleAge(evidence.operations()).toMillis());
         long lost = (long) evidence.lostWrites() + journal.lostWrites();
         if (lost > 0 || evidence.failure().isEmpty()) {
             numbers.put("lost writes", lost);
         }
         numbers.put("uncertain writes", (long) uncertain.size());
         numbers.put("stale reads", (long) stale.size());
-        numbers.put("lost connections", (long) disconnected.size());
-        numbers.put("expired sessions", (long) expired.size());
+        numbers.put(Metric.LOST_CONNECTIONS.column(), (long) disconnected.size());
+        numbers.put(Metric.EXPIRED_SESSIONS.column(), (long) expired.size());
+        if (!journal.margins().isEmpty()) {
+            long[] margins = journal.margins().stream()
+                    .flatMapToLong(margin -> margin.ms().stream())
+                    .toArray();
+            Arrays.stream(margins).min().ifPresent(ms -> numbers.put(Metric.LOCK_MARGIN.column(), ms));
+            numbers.put(Metric.LOST_LOCKS.column(), (long) margins.length);
+        }
 
         List<Mark> timeline = new ArrayList<>(journal.marks());
         timeline.addAll(bars("writes", Mark.Kind.ACKNOWLEDGED, acknowledged));

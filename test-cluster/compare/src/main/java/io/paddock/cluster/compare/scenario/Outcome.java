@@ -6,8 +6,10 @@ import io.paddock.cluster.compare.report.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of one scenario on one system.
@@ -22,8 +24,11 @@ record Outcome(Side side, Journal journal, Optional<Path> files) {
 
     /** Compares the outcomes of two systems. */
     static Section judge(Scenario scenario, Outcome left, Outcome right) {
-        List<String> notes = new ArrayList<>(left.findings());
-        notes.addAll(right.findings());
+        // The summary quotes the first note, so the worse outcome comes first.
+        List<String> notes = new ArrayList<>();
+        Stream.of(left, right)
+                .sorted(Comparator.comparing(Outcome::verdict).reversed())
+                .forEach(outcome -> notes.addAll(outcome.findings()));
         Verdict verdict = Collections.max(List.of(left.verdict(), right.verdict()));
         for (Question question : Question.values()) {
             if (!left.isComparable(question, right)) {
@@ -71,7 +76,8 @@ record Outcome(Side side, Journal journal, Optional<Path> files) {
         if (violations.size() > VIOLATIONS_SHOWN) {
             findings.add((violations.size() - VIOLATIONS_SHOWN) + " more violations");
         }
-        journal.failures().forEach(failure -> findings.add("not reached: " + failure));
+        String ending = violations.isEmpty() ? "not reached: " : "ended early: ";
+        journal.failures().forEach(failure -> findings.add(ending + failure));
         files.ifPresent(directory -> findings.add("logs and data are in " + directory));
         return findings.stream().map(finding -> side.system() + ": " + finding).toList();
     }

@@ -3,6 +3,7 @@ package io.paddock.cluster.compare.scenario;
 import io.paddock.cluster.admin.FourLetterClient;
 import io.paddock.cluster.compare.report.Mark;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.faults.Servers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Asks one server for its role again and again, in a thread of its own. */
+/** Asks one server for its role again and again, in a thread of its own, and so also times its restarts. */
 final class RoleSampler {
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
     private static final long PERIOD_MS = 150;
@@ -18,9 +19,11 @@ final class RoleSampler {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final List<Mark> periods = new ArrayList<>();
     private final Thread thread;
+    private long timedStartNanos;
 
-    RoleSampler(ServerProcess server, Journal journal) {
-        thread = new Thread(() -> sample(server, journal), "roles-" + server.id());
+    RoleSampler(Servers servers, ServerProcess server, Journal journal) {
+        timedStartNanos = servers.startedNanos(server.id());
+        thread = new Thread(() -> sample(servers, server, journal), "roles-" + server.id());
         thread.setDaemon(true);
         thread.start();
     }
@@ -38,13 +41,18 @@ final class RoleSampler {
         }
     }
 
-    private void sample(ServerProcess server, Journal journal) {
+    private void sample(Servers servers, ServerProcess server, Journal journal) {
         long fromMs = 0;
         Mark.Kind role = role(server, TIMEOUT);
         try {
             while (!stopped.await(PERIOD_MS, TimeUnit.MILLISECONDS)) {
                 long askedMs = journal.nowMs();
+                long startedNanos = servers.startedNanos(server.id());
                 Mark.Kind next = role(server, TIMEOUT);
+                if (next != Mark.Kind.NO_ROLE && startedNanos != timedStartNanos) {
+                    journal.restart(journal.nowMs() - journal.ms(startedNanos));
+                    timedStartNanos = startedNanos;
+                }
                 if (next != role) {
                     long changedMs = next == Mark.Kind.NO_ROLE ? askedMs : journal.nowMs();
                     add(server, role, fromMs, changedMs);

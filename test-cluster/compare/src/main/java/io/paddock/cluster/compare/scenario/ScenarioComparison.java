@@ -1,5 +1,6 @@
 package io.paddock.cluster.compare.scenario;
 
+import io.paddock.cluster.compare.report.MachineLoad;
 import io.paddock.cluster.compare.report.Report;
 import io.paddock.cluster.compare.report.ReportWriter;
 import io.paddock.cluster.compare.report.Section;
@@ -48,20 +49,25 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
                 ScenarioRunner other = new ScenarioRunner(right, conditions)) {
             List<String> versions = both(one::start, other::start);
             List<Section> sections = new ArrayList<>();
-            for (Scenario scenario : scenarios) {
-                progress.printf(Locale.ROOT, "[%2d/%d] %-18s ", sections.size() + 1, scenarios.size(), scenario.name());
-                progress.flush();
-                Section section = compare(scenario, one, other);
-                failIfExiting();
-                sections.add(section);
-                progress.printf(Locale.ROOT, "%-22s %s%n", section.verdict().title(), elapsed(start));
-                ReportWriter.save(report(scenarios, sections, facts(versions, command, start)), directory);
+            try (LoadMeter meter = new LoadMeter()) {
+                for (Scenario scenario : scenarios) {
+                    progress.printf(
+                            Locale.ROOT, "[%2d/%d] %-18s ", sections.size() + 1, scenarios.size(), scenario.name());
+                    progress.flush();
+                    Section section = compare(scenario, one, other);
+                    failIfExiting();
+                    sections.add(UnequalExpiry.addTo(section, List.of(one.logs(), other.logs()), directory));
+                    progress.printf(Locale.ROOT, "%-22s %s%n", section.verdict().title(), elapsed(start));
+                    ReportWriter.save(
+                            report(scenarios, sections, facts(versions, command, start), meter.load()), directory);
+                }
+                return report(scenarios, sections, facts(versions, command, start), meter.load());
             }
-            return report(scenarios, sections, facts(versions, command, start));
         }
     }
 
-    private Report report(List<Scenario> scenarios, List<Section> finished, Map<String, String> facts) {
+    private Report report(
+            List<Scenario> scenarios, List<Section> finished, Map<String, String> facts, MachineLoad load) {
         List<Section> sections = new ArrayList<>(finished);
         for (Scenario open : scenarios.subList(finished.size(), scenarios.size())) {
             sections.add(new Section(
@@ -71,7 +77,10 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
                     List.of("The command has not run this scenario."),
                     List.of()));
         }
-        return new Report(left.name() + " and " + right.name() + " under faults", facts, sections);
+        Map<String, String> all = new LinkedHashMap<>(facts);
+        all.put("load", load.text());
+        all.putAll(definitions());
+        return new Report(left.name() + " and " + right.name() + " under faults", all, sections, Optional.of(load));
     }
 
     private Section compare(Scenario scenario, ScenarioRunner one, ScenarioRunner other)
@@ -131,8 +140,16 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
                         isSequential ? "in turns" : "at the same time"));
         facts.put("started", start.truncatedTo(ChronoUnit.SECONDS).toString());
         facts.put("duration", elapsed(start));
+        return facts;
+    }
+
+    private static Map<String, String> definitions() {
+        Map<String, String> facts = new LinkedHashMap<>();
         facts.put(
                 "write pause", "The longest time without an acknowledged write. Clients send a request every 100 ms.");
+        facts.put("restart time", "The longest time from the start of a server's process until it leads or follows.");
+        facts.put("stale age", "The longest time from the acknowledgement of a write until a read that missed it.");
+        facts.put("lock margin", "The least time that a holder had to stop before the next client had its lock.");
         facts.put("lost writes", "Acknowledged, but gone later. Always a violation.");
         facts.put(
                 "uncertain writes",
@@ -144,6 +161,10 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
                 "expired sessions",
                 "Each server begins with one idle client whose timeout is only " + SharedClients.SHORT_TIMEOUT_MS
                         + " ms.");
+        facts.put(
+                "noise",
+                "Less than a third of the larger value, up to 500 ms plus the clients' pause, or up to 3 connections.");
+        facts.put("schedules", "A random fault can hit the leader of one system and a follower of the other.");
         return facts;
     }
 

@@ -2,12 +2,14 @@ package io.paddock.cluster.compare.scenario;
 
 import io.paddock.cluster.compare.report.Side;
 import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.Evidence;
 import io.paddock.cluster.faults.Servers;
 import io.paddock.cluster.faults.Testbed;
 import io.paddock.cluster.faults.check.RegisterOperation;
 import io.paddock.cluster.time.DeadlinePassedException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +83,9 @@ final class ScenarioRunner implements AutoCloseable {
         List<RoleSampler> samplers = new ArrayList<>();
         Testbed.Faults faults = () -> {
             journal.start();
-            testbed.servers().all().forEach(server -> samplers.add(new RoleSampler(server, journal)));
+            testbed.servers()
+                    .all()
+                    .forEach(server -> samplers.add(new RoleSampler(testbed.servers(), server, journal)));
             play(scenario, testbed, journal);
         };
         try {
@@ -106,6 +110,14 @@ final class ScenarioRunner implements AutoCloseable {
             scene.recover();
             journal.step("all servers accept writes");
         }
+    }
+
+    /** Returns the logs of the running servers. */
+    List<Path> logs() {
+        return current.stream()
+                .flatMap(testbed -> testbed.servers().all().stream())
+                .map(ServerProcess::log)
+                .toList();
     }
 
     @Override

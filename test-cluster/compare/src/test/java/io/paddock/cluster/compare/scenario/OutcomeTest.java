@@ -9,6 +9,7 @@ import io.paddock.cluster.compare.report.Verdict;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.faults.Evidence;
 import io.paddock.cluster.faults.check.RegisterOperation;
+import io.paddock.cluster.faults.check.Seen;
 import io.paddock.cluster.history.Fate;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,44 @@ final class OutcomeTest {
                 .containsEntry("write pause ms", 3_600_000L)
                 .containsEntry("uncertain writes", 1L)
                 .doesNotContainKey("lost writes");
+    }
+
+    @Test
+    void aSideHasItsLongestRestartItsSmallestMarginAndTheAgeOfTheFirstMissedWrite() {
+        left.restart(900);
+        left.restart(700);
+        left.add(new Margin(3000, OptionalLong.of(-5)));
+        left.add(new Margin(6000, OptionalLong.of(2000)));
+        left.add(new Margin(9000, OptionalLong.empty()));
+        List<RegisterOperation> operations = List.of(
+                operation(RegisterOperation.Kind.WRITE, 100, 1),
+                operation(RegisterOperation.Kind.WRITE, 200, 2),
+                operation(RegisterOperation.Kind.WRITE, 300, 3),
+                operation(RegisterOperation.Kind.READ, 1000, 1),
+                operation(RegisterOperation.Kind.READ, 5000, 3));
+        Evidence evidence = new Evidence(0, operations, List.of(), 0, List.of(), List.of(), Optional.empty());
+
+        assertThat(new Measurements(evidence, left).side("A").measurements())
+                .containsEntry("restart time ms", 900L)
+                .containsEntry("lock margin ms", -5L)
+                .containsEntry("lost locks", 2L)
+                .containsEntry("stale age ms", 800L);
+    }
+
+    @Test
+    void aViolationIsTheFirstNote() {
+        left.failure("no election");
+        right.violation("no sync");
+        right.failure("no checks");
+
+        assertThat(judge().notes())
+                .containsExactly("B: no sync", "B: ended early: no checks", "A: not reached: no election");
+    }
+
+    private static RegisterOperation operation(RegisterOperation.Kind kind, long atMs, int zxid) {
+        long nanos = TimeUnit.MILLISECONDS.toNanos(atMs);
+        return new RegisterOperation(
+                0, kind, -1, nanos, nanos, Fate.ACKNOWLEDGED, List.of(new Seen("/a", "", zxid, zxid)));
     }
 
     private Section judge() {

@@ -1,5 +1,7 @@
 package io.paddock.cluster.faults.check;
 
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +18,34 @@ public final class Anomalies {
 
     /** Returns the reads that missed a write which was acknowledged before they were sent. */
     public static List<RegisterOperation> staleReads(List<RegisterOperation> operations) {
+        Map<String, NavigableMap<Long, Long>> newestZxids = newestZxids(operations);
+        return operations.stream()
+                .filter(read -> read.kind() != RegisterOperation.Kind.WRITE && isStale(read, newestZxids))
+                .toList();
+    }
+
+    /** Returns the longest time from the acknowledgement of a write until a client sent a read that missed it. */
+    public static Duration greatestStaleAge(List<RegisterOperation> operations) {
+        Map<String, NavigableMap<Long, Long>> newestZxids = newestZxids(operations);
+        long greatest = 0;
+        for (RegisterOperation read : staleReads(operations)) {
+            for (Seen seen : read.seen()) {
+                greatest = newestZxids
+                        .getOrDefault(seen.path(), Collections.emptyNavigableMap())
+                        .headMap(read.calledNanos(), false)
+                        .descendingMap()
+                        .entrySet()
+                        .stream()
+                        .takeWhile(write -> write.getValue() > seen.zxid())
+                        .mapToLong(write -> read.calledNanos() - write.getKey())
+                        .reduce(greatest, Math::max);
+            }
+        }
+        return Duration.ofNanos(greatest);
+    }
+
+    /** Returns for each path the highest acknowledged zxid, by the time from which it was the highest. */
+    private static Map<String, NavigableMap<Long, Long>> newestZxids(List<RegisterOperation> operations) {
         Map<String, NavigableMap<Long, Long>> newestZxids = new HashMap<>();
         for (RegisterOperation write : writes(operations)) {
             for (Seen seen : write.seen()) {
@@ -25,9 +55,7 @@ public final class Anomalies {
                 }
             }
         }
-        return operations.stream()
-                .filter(read -> read.kind() != RegisterOperation.Kind.WRITE && isStale(read, newestZxids))
-                .toList();
+        return newestZxids;
     }
 
     private static boolean isStale(RegisterOperation read, Map<String, NavigableMap<Long, Long>> newestZxids) {

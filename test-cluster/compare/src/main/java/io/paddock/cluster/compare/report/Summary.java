@@ -1,0 +1,99 @@
+package io.paddock.cluster.compare.report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The sentences that open a comparison under faults: first the guarantees, then where each system is better. */
+final class Summary {
+    private static final int EXAMPLES_MAX = 2;
+
+    private final Report report;
+
+    private Summary(Report report) {
+        this.report = report;
+    }
+
+    /** Returns nothing for scripts and replays, which measure no times. */
+    static List<Statement> of(Report report) {
+        return report.load().map(new Summary(report)::statements).orElse(List.of());
+    }
+
+    private List<Statement> statements(MachineLoad load) {
+        List<Statement> statements = new ArrayList<>(List.of(guarantees()));
+        report.sections().stream()
+                .filter(Section::isComparable)
+                .findFirst()
+                .ifPresent(section -> section.sides().forEach(side -> statements.add(strengths(side.system()))));
+        if (load.isOverloaded()) {
+            statements.add(new Statement(
+                    "Warning: the machine was overloaded (" + load.text() + ").",
+                    List.of("That distorts times and can expire sessions. Stop other programs, or add --sequential.")));
+        }
+        return statements;
+    }
+
+    private Statement guarantees() {
+        List<String> details = new ArrayList<>();
+        for (Verdict verdict : List.of(Verdict.NOT_REACHED, Verdict.SKIPPED)) {
+            if (report.count(verdict) > 0) {
+                details.add("No result (" + verdict.title() + "): "
+                        + sections(verdict).map(Section::name).collect(Collectors.joining(", ")) + ".");
+            }
+        }
+        if (report.count(Verdict.VIOLATION) > 0) {
+            details.addAll(
+                    0,
+                    sections(Verdict.VIOLATION)
+                            .map(section -> section.name() + ": "
+                                    + section.notes().stream().findFirst().orElse("violation"))
+                            .toList());
+            return new Statement(
+                    "A guarantee was broken in " + scenarios(report.count(Verdict.VIOLATION)) + ".", details);
+        }
+        long kept = report.count(Verdict.SAME) + report.count(Verdict.DOCUMENTED_DIFFERENCE);
+        return new Statement(
+                kept == 0
+                        ? "No scenario has a result."
+                        : "Both systems kept their guarantees in " + scenarios(kept) + ".",
+                details);
+    }
+
+    private Stream<Section> sections(Verdict verdict) {
+        return report.sections().stream().filter(section -> section.verdict() == verdict);
+    }
+
+    private String scenarios(long count) {
+        int all = report.sections().size();
+        return count + " of " + all + (all == 1 ? " scenario" : " scenarios");
+    }
+
+    private Statement strengths(String system) {
+        List<Advantage> all = report.advantages().stream()
+                .filter(each -> each.system().equals(system))
+                .sorted(Comparator.comparingLong(Advantage::gain).reversed())
+                .toList();
+        if (all.isEmpty()) {
+            return new Statement(system + " was nowhere better by more than the noise.", List.of());
+        }
+        List<String> details = new ArrayList<>();
+        for (Metric metric : Metric.values()) {
+            List<String> cases = all.stream()
+                    .filter(each -> each.metric() == metric)
+                    .map(Advantage::text)
+                    .toList();
+            if (!cases.isEmpty()) {
+                int shown = Math.min(cases.size(), EXAMPLES_MAX);
+                String more = shown < cases.size() ? ", and in " + (cases.size() - shown) + " more" : "";
+                details.add(metric.benefit() + ": " + String.join(", ", cases.subList(0, shown)) + more + ".");
+            }
+        }
+        long count = all.stream().map(Advantage::scenario).distinct().count();
+        return new Statement(system + " had an advantage in " + scenarios(count) + ".", details);
+    }
+
+    /** A sentence, and those that support it. */
+    record Statement(String text, List<String> details) {}
+}

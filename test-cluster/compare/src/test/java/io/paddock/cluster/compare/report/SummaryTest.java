@@ -1,0 +1,106 @@
+package io.paddock.cluster.compare.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("short")
+@Tag("surface")
+final class SummaryTest {
+    private static final MachineLoad IDLE = new MachineLoad(30, 0);
+
+    @ParameterizedTest
+    @CsvSource({
+        "WRITE_PAUSE, 1663, 4582, 0, true",
+        "WRITE_PAUSE, 4582, 1663, 0, false",
+        "WRITE_PAUSE, 8957, 10238, 0, false",
+        "WRITE_PAUSE, 100, 600, 0, false",
+        "WRITE_PAUSE, 100, 1000, 400, false",
+        "LOCK_MARGIN, 1400, -400, 0, true",
+        "EXPIRED_SESSIONS, 0, 1, 400, true",
+        "LOST_CONNECTIONS, 0, 3, 0, false"
+    })
+    void onlyADifferenceAboveTheNoiseCounts(Metric metric, long own, long other, long pauseMs, boolean isBetter) {
+        assertThat(metric.isBetter(own, other, pauseMs)).isEqualTo(isBetter);
+    }
+
+    @Test
+    void aReportOpensWithTheGuaranteesAndTheLargestAdvantagesOfEachSystem() throws IOException {
+        Report report = report(
+                IDLE,
+                pauses("a", Verdict.SAME, 19_122, 40_680),
+                pauses("b", Verdict.SAME, 2000, 1000),
+                pauses("c", Verdict.DOCUMENTED_DIFFERENCE, 4582, 1663),
+                pauses("d", Verdict.SAME, 5744, 1726));
+
+        assertThat(TerminalReport.of(report))
+                .startsWith("""
+
+                title
+
+                Both systems kept their guarantees in 4 of 4 scenarios.
+
+                A had an advantage in 1 of 4 scenarios.
+                  Shorter write pause: 19.1 s against 40.7 s in a.
+
+                B had an advantage in 3 of 4 scenarios.
+                  Shorter write pause: 1.7 s against 5.7 s in d, 1.7 s against 4.6 s in c, and in 1 more.
+                """)
+                .contains("*19,122", " 40,680")
+                .doesNotContain("overloaded");
+        assertThat(HtmlReport.of(report))
+                .containsSubsequence("Both systems kept", "href=\"file:", "ZAB and Raft", "<mark>19,122")
+                .doesNotContain("<mark>40,680");
+        assertThat(JsonReport.of(report))
+                .containsIgnoringWhitespaces(
+                        "{\"section\": \"a\", \"system\": \"A\", \"measurement\": \"write_pause_ms\"}");
+        assertThat(report.exitStatus()).isZero();
+    }
+
+    @Test
+    void aFailedRunGivesNoSystemAnAdvantage() {
+        Report report =
+                report(IDLE, pauses("a", Verdict.VIOLATION, 1, 9000), pauses("b", Verdict.NOT_REACHED, 1, 9000));
+
+        assertThat(TerminalReport.of(report))
+                .contains("broken in 1 of 2 scenarios.\n  a: note\n  No result (not reached): b.")
+                .doesNotContain("kept", "advantage", "*1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"81, 0", "10, 501"})
+    void busyCpusOrPausedClientsCauseAWarning(int busyPercent, int pauseMs) {
+        Report report = report(new MachineLoad(busyPercent, pauseMs), pauses("a", Verdict.SAME, 1, 1));
+
+        assertThat(TerminalReport.of(report)).contains("Warning: the machine was overloaded", "A was nowhere better");
+    }
+
+    @Test
+    void aWarningAppearsAlthoughTheVerdictIsSame() throws IOException {
+        Report report = report(IDLE, pauses("a", Verdict.SAME, 1, 1).withWarning("look here"));
+
+        assertThat(List.of(TerminalReport.of(report), HtmlReport.of(report), JsonReport.of(report)))
+                .allMatch(text -> text.contains("look here"));
+    }
+
+    private static Report report(MachineLoad load, Section... sections) {
+        return new Report("title", Map.of(), List.of(sections), Optional.of(load));
+    }
+
+    private static Section pauses(String name, Verdict verdict, long leftMs, long rightMs) {
+        String column = Metric.WRITE_PAUSE.column();
+        return new Section(
+                name,
+                "",
+                verdict,
+                List.of("note"),
+                List.of(new Side("A", Map.of(column, leftMs)), new Side("B", Map.of(column, rightMs))));
+    }
+}
