@@ -36,7 +36,7 @@ build_server() {
 }
 
 run_maven() {
-  local before=$PADDOCK_TARGET/.before
+  local before=$PADDOCK_TARGET/.before modules=server
   [ -f "$PADDOCK_ROOT/pom.xml" ] || fail "$PADDOCK_TARGET is incomplete: install Paddock again."
   command -v mvn >/dev/null || fail "Paddock is not built, and mvn was not found: install Maven."
   printf 'Building Paddock, which takes half a minute, and longer while Maven downloads libraries ...\n' >&2
@@ -48,7 +48,9 @@ run_maven() {
   mkdir -p "$before"
   mv -f "$PADDOCK_TARGET"/paddock-server-*.jar "$before" 2>/dev/null || true
   remove_classes
-  (cd "$PADDOCK_ROOT" && mvn -q -B -T 2 -Dunchecked -pl server -am package) </dev/null >&2 9>&- || {
+  # The shell is a newcomer's next command, and it compiles while the server's modules wait for each other.
+  [ -d "$PADDOCK_ROOT/shell/target" ] || modules+=,shell
+  (cd "$PADDOCK_ROOT" && mvn -q -B -T 2 -Dunchecked -pl "$modules" -am package) </dev/null >&2 9>&- || {
     # stop-server.sh needs it.
     mv -f "$before"/*.jar "$PADDOCK_TARGET" 2>/dev/null || true
     return 1
@@ -56,6 +58,7 @@ run_maven() {
   rm -rf "$before"
   # Maven would take these for compiled, and not check their sources in the next ordinary build.
   remove_classes
+  [ "$modules" = server ] || rm -rf "$PADDOCK_ROOT/shell/target/classes"
   mv "$PADDOCK_TARGET/.built.begin" "$PADDOCK_TARGET/.built"
 }
 

@@ -29,23 +29,52 @@ raft_offset=707
 peer_offset=1707
 # The web consoles: 8080 for the usual client port.
 first_console=$((first_port < 59000 ? first_port + 5899 : first_port - 5899))
+
+# Prints the first zoo.cfg of server $1.
+new_config() {
+  local j
+  printf '# Written by start-ensemble.sh, and kept as it is from then on.\n'
+  printf 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=%s/data\nclientPortAddress=127.0.0.1\nclientPort=%s\n' \
+    "$home/server$1" "$((first_port + $1 - 1))"
+  printf '4lw.commands.whitelist=*\n'
+  printf 'paddock.httpApi=true\nadmin.serverAddress=127.0.0.1\nadmin.serverPort=%s\n' "$((first_console + $1 - 1))"
+  for j in $(seq "$count"); do
+    printf 'server.%s=127.0.0.1:%s:%s\n' "$j" "$((first_port + raft_offset + j - 1))" "$((first_port + peer_offset + j - 1))"
+  done
+}
+
+# Fails if a program listens on a port of server $1.
+require_free_ports() {
+  local file=$home/server$1/zoo.cfg config remedy ports port
+  if [ -f "$file" ]; then
+    config=$(<"$file")
+    remedy="change the port in $file"
+  else
+    config=$(new_config "$1")
+    remedy="choose other ports with PADDOCK_CLIENT_PORT"
+  fi
+  ports=$(sed -n -E -e 's/^(clientPort|admin\.serverPort)=([0-9]+).*/\2/p' \
+    -e "s/^server\.$1=127\.0\.0\.1:([0-9]+):([0-9]+).*/\1 \2/p" <<<"$config")
+  for port in $ports; do
+    if (: <>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; then
+      fail "Started nothing: server $1 needs port $port, which is in use." \
+        "If the single server runs, stop it with $(command_name stop stop-server.sh). Otherwise $remedy."
+    fi
+  done
+}
+
+# This comes before any file is written, because a later start would keep the ports.
+for i in $(seq "$count"); do
+  server_process "$home/server$i/data" >/dev/null || require_free_ports "$i"
+done
+
 hosts=
 for i in $(seq "$count"); do
   dir=$home/server$i
   if [ ! -f "$dir/zoo.cfg" ]; then
     mkdir -p "$dir/data"
     printf '%s\n' "$i" >"$dir/data/myid"
-    {
-      printf '# Written by start-ensemble.sh, and kept as it is from then on.\n'
-      printf 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=%s/data\nclientPortAddress=127.0.0.1\nclientPort=%s\n' \
-        "$dir" "$((first_port + i - 1))"
-      printf '4lw.commands.whitelist=*\n'
-      printf 'paddock.httpApi=true\nadmin.serverAddress=127.0.0.1\nadmin.serverPort=%s\n' "$((first_console + i - 1))"
-      for j in $(seq "$count"); do
-        printf 'server.%s=127.0.0.1:%s:%s\n' "$j" "$((first_port + raft_offset + j - 1))" \
-          "$((first_port + peer_offset + j - 1))"
-      done
-    } >"$dir/zoo.cfg.draft"
+    new_config "$i" >"$dir/zoo.cfg.draft"
     mv "$dir/zoo.cfg.draft" "$dir/zoo.cfg"
   fi
   hosts=$hosts,127.0.0.1:$(sed -n 's/^clientPort=//p' "$dir/zoo.cfg")

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -368,21 +371,52 @@ class StartScriptsTest {
     }
 
     @Test
+    void theFirstBuildOfTheServerIncludesTheShell() throws Exception {
+        buildWith("echo \"$@\" >arguments; exit 1");
+
+        assertThat(installation.script("../arguments")).content().contains(" -pl server,shell ");
+    }
+
+    @Test
+    void anEnsembleWithAPortInUseStartsNothingAndKeepsNoSettings() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Installation.Outcome outcome = startEnsembleAt(taken.getLocalPort());
+
+            assertThat(outcome.status()).isEqualTo(1);
+            assertThat(outcome.text()).contains("server 1 needs port " + taken.getLocalPort(), "stop-server.sh");
+            assertThat(folder.resolve("data/ensemble")).isEmptyDirectory();
+        }
+    }
+
+    /** The script checks its ports, so these are below the ranges of other tests, and apart from a developer's server. */
+    private Installation.Outcome startEnsemble(String... arguments) throws Exception {
+        return startEnsembleAt(1281, arguments);
+    }
+
+    private Installation.Outcome startEnsembleAt(int port, String... arguments) throws Exception {
+        Stream<String> command = Stream.of(
+                "PADDOCK_CLIENT_PORT=" + port,
+                installation.script("start-ensemble.sh").toString());
+        return installation.runProgram(
+                Path.of("env"), Stream.concat(command, Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    @Test
     void anEnsembleKeepsItsSettingsAndItsSize() throws Exception {
-        Installation.Outcome first = installation.run("start-ensemble.sh", "2");
+        Installation.Outcome first = startEnsemble("2");
         Path second = folder.resolve("data/ensemble/server2");
         String status = Files.readString(second.resolve("data/paddock.status"));
         String written = Files.readString(second.resolve("zoo.cfg"));
         Installation.Outcome stopped = installation.run("stop-ensemble.sh");
-        Installation.Outcome other = installation.run("start-ensemble.sh", "5");
-        Installation.Outcome again = installation.run("start-ensemble.sh");
+        Installation.Outcome other = startEnsemble("5");
+        Installation.Outcome again = startEnsemble();
         String kept = Files.readString(second.resolve("zoo.cfg"));
         Installation.Outcome stoppedAgain = installation.run("stop-ensemble.sh");
 
         assertThat(first.status()).as(first.text()).isZero();
         assertThat(first.text())
                 .contains("waits for its peers")
-                .contains("Connect with 127.0.0.1:2181,127.0.0.1:2182;");
+                .contains("Connect with 127.0.0.1:1281,127.0.0.1:1282;");
         assertThat(status).as("when the script is done").isEqualTo("serving stand-in:2\n");
         assertThat(stopped.status()).as(stopped.text()).isZero();
         assertThat(other.status()).isEqualTo(1);
@@ -391,16 +425,16 @@ class StartScriptsTest {
         assertThat(kept)
                 .isEqualTo(written)
                 .contains(
-                        "clientPort=2182\n",
-                        "paddock.httpApi=true\nadmin.serverAddress=127.0.0.1\nadmin.serverPort=8081\n")
-                .contains("server.1=127.0.0.1:2888:3888\n");
+                        "clientPort=1282\n",
+                        "paddock.httpApi=true\nadmin.serverAddress=127.0.0.1\nadmin.serverPort=7181\n")
+                .contains("server.1=127.0.0.1:1988:2988\n");
         assertThat(Files.readString(second.resolve("data/myid"))).isEqualTo("2\n");
         assertThat(stoppedAgain.status()).as(stoppedAgain.text()).isZero();
     }
 
     @Test
     void startEnsembleRestartsOnlyTheServerThatDied() throws Exception {
-        Installation.Outcome started = installation.run("start-ensemble.sh", "2");
+        Installation.Outcome started = startEnsemble("2");
         Path pids = folder.resolve("data/ensemble");
         String second = Files.readString(pids.resolve("server2/data/paddock.pid"));
         String first = Files.readString(pids.resolve("server1/data/paddock.pid"));
@@ -408,8 +442,8 @@ class StartScriptsTest {
         died.destroyForcibly();
         died.onExit().join();
 
-        Installation.Outcome again = installation.run("start-ensemble.sh");
-        Installation.Outcome needless = installation.run("start-ensemble.sh");
+        Installation.Outcome again = startEnsemble();
+        Installation.Outcome needless = startEnsemble();
         String kept = Files.readString(pids.resolve("server2/data/paddock.pid"));
         Installation.Outcome stopped = installation.run("stop-ensemble.sh");
 
@@ -417,7 +451,7 @@ class StartScriptsTest {
         assertThat(again.status()).as(again.text()).isZero();
         assertThat(again.text())
                 .contains("Server 2 runs already, as process " + second.strip() + ".")
-                .contains("Connect with 127.0.0.1:2181,127.0.0.1:2182;");
+                .contains("Connect with 127.0.0.1:1281,127.0.0.1:1282;");
         assertThat(kept).isEqualTo(second);
         assertThat(needless.status()).isEqualTo(1);
         assertThat(needless.text()).contains("All servers are already running.");
@@ -426,7 +460,7 @@ class StartScriptsTest {
 
     @Test
     void anEnsembleIsStoppedAlsoIfOneOfItsServersHadDied() throws Exception {
-        Installation.Outcome started = installation.run("start-ensemble.sh", "2");
+        Installation.Outcome started = startEnsemble("2");
         String first = Files.readString(folder.resolve("data/ensemble/server1/data/paddock.pid"));
         ProcessHandle.of(Long.parseLong(first.strip())).orElseThrow().destroyForcibly();
 
