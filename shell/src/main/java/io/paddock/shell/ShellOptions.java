@@ -3,6 +3,8 @@ package io.paddock.shell;
 import io.paddock.shell.file.FalseBlanks;
 import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.file.PropertiesFile;
+import io.paddock.shell.line.CommandOption;
+import io.paddock.shell.line.ParsedWords;
 import io.paddock.shell.line.ProgramNames;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.OutputFormat;
@@ -23,7 +25,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ParseResult;
 
 /** The options of the shell itself, before the command, including those of zkCli. */
 final class ShellOptions {
@@ -31,22 +32,57 @@ final class ShellOptions {
     private static final String DEFAULT_TIMEOUT_MS = "30000";
     private static final String DEFAULT_CONNECT_TIMEOUT_MS = "10000";
 
-    private final CommandLine commandLine;
-    private final ParseResult parsed;
+    private static final List<CommandOption> OPTIONS = List.of(
+            CommandOption.value(
+                    "HOSTS",
+                    "host:port,...[/chroot] (default: PADDOCK_SERVERS or " + DEFAULT_SERVERS + ")",
+                    "-s",
+                    "-server",
+                    "--server"),
+            CommandOption.value("COMMANDS", "run these commands, separated by ;", "-c", "--command"),
+            CommandOption.value("FILE", "run the commands in this file; - for standard input", "-f", "--file"),
+            CommandOption.value("FORMAT", "json or text (default)", "-o", "--output"),
+            CommandOption.value("MS", "session time-out (default " + DEFAULT_TIMEOUT_MS + ")", "--timeout", "-timeout"),
+            CommandOption.value(
+                    "MS",
+                    "how long to wait for a connection (default " + DEFAULT_CONNECT_TIMEOUT_MS + ")",
+                    "--connect-timeout"),
+            CommandOption.value("SOURCE", "credentials from @FILE or env:NAME (default: PADDOCK_AUTH)", "--auth"),
+            CommandOption.flag("be the super user of the server on this machine", "--operator"),
+            CommandOption.value(
+                    "FILE",
+                    "settings of the ZooKeeper client (TLS, SASL)",
+                    "--client-configuration",
+                    "-client-configuration"),
+            CommandOption.flag(
+                    "wait for a connection as long as the session time-out",
+                    "--wait-for-connection",
+                    "-waitforconnection"),
+            CommandOption.flag("accept a read-only server", "-r", "--read-only"),
+            CommandOption.flag("continue after a command fails", "-k", "--keep-going"));
+
+    private final ParsedWords parsed;
     private final Map<String, String> environment;
 
-    private ShellOptions(CommandLine commandLine, ParseResult parsed, Map<String, String> environment) {
-        this.commandLine = commandLine;
+    private ShellOptions(ParsedWords parsed, Map<String, String> environment) {
         this.parsed = parsed;
         this.environment = environment;
     }
 
     /** Parses the words. Throws a usage failure if they are invalid. */
     static ShellOptions parse(String[] words, Map<String, String> environment) {
+        return new ShellOptions(parsePlain(words).orElseGet(() -> parseWithPicocli(words)), environment);
+    }
+
+    static Optional<ParsedWords> parsePlain(String[] words) {
+        return ParsedWords.ofPlain(OPTIONS, List.of(words));
+    }
+
+    static ParsedWords parseWithPicocli(String[] words) {
         CommandLine commandLine =
                 new CommandLine(spec()).setExpandAtFiles(false).setStopAtPositional(true);
         try {
-            return new ShellOptions(commandLine, commandLine.parseArgs(words), environment);
+            return ParsedWords.of(commandLine.parseArgs(words));
         } catch (ParameterException e) {
             throw ShellFailure.usage(e.getMessage()
                     + System.lineSeparator()
@@ -59,22 +95,22 @@ final class ShellOptions {
     }
 
     boolean isHelp() {
-        return parsed.isUsageHelpRequested();
+        return parsed.has("--help");
     }
 
     boolean isVersion() {
-        return parsed.isVersionHelpRequested();
+        return parsed.has("--version");
     }
 
     String help() {
-        return commandLine.getUsageMessage(CommandLine.Help.Ansi.OFF).stripTrailing();
+        return new CommandLine(spec())
+                .getUsageMessage(CommandLine.Help.Ansi.OFF)
+                .stripTrailing();
     }
 
     /** Returns the words of the command. Empty for a script or an interactive shell. */
     List<String> command() {
-        return parsed.matchedPositionals().stream()
-                .flatMap(positional -> positional.originalStringValues().stream())
-                .toList();
+        return parsed.arguments();
     }
 
     /** Returns the commands of {@code -c}. */
@@ -88,7 +124,7 @@ final class ShellOptions {
     }
 
     boolean isKeepingGoing() {
-        return parsed.hasMatchedOption("--keep-going");
+        return parsed.has("--keep-going");
     }
 
     OutputFormat format() {
@@ -102,19 +138,14 @@ final class ShellOptions {
 
     ConnectSettings session() {
         int sessionTimeoutMs = positive("--timeout", value("--timeout").orElse(DEFAULT_TIMEOUT_MS));
-        boolean isWaiting = parsed.hasMatchedOption("--wait-for-connection");
+        boolean isWaiting = parsed.has("--wait-for-connection");
         int connectTimeoutMs = isWaiting
                 ? sessionTimeoutMs
                 : positive("--connect-timeout", value("--connect-timeout").orElse(DEFAULT_CONNECT_TIMEOUT_MS));
         String servers = value("-s").orElseGet(() -> environment.getOrDefault("PADDOCK_SERVERS", DEFAULT_SERVERS));
         ConnectSettings settings = new ConnectSettings(
-                servers,
-                sessionTimeoutMs,
-                connectTimeoutMs,
-                parsed.hasMatchedOption("-r"),
-                clientProperties(),
-                credentials());
-        return parsed.hasMatchedOption("--operator") ? LocalOperator.of(settings) : settings;
+                servers, sessionTimeoutMs, connectTimeoutMs, parsed.has("-r"), clientProperties(), credentials());
+        return parsed.has("--operator") ? LocalOperator.of(settings) : settings;
     }
 
     private Map<String, String> clientProperties() {
@@ -155,7 +186,7 @@ final class ShellOptions {
     }
 
     private Optional<String> value(String option) {
-        return Optional.ofNullable(parsed.matchedOptionValue(option, null));
+        return parsed.value(option);
     }
 
     private static int positive(String option, String text) {
@@ -182,37 +213,7 @@ final class ShellOptions {
                         "Without a command, it is interactive at a terminal, or reads standard input.",
                         "Exit status: 0 done, 1 not found or refused, 2 usage, 3 no connection, 4 not authorised.",
                         "'" + name + " help' lists the commands; '" + name + " help COMMAND' explains one.");
-        option(
-                spec,
-                "HOSTS",
-                "host:port,...[/chroot] (default: PADDOCK_SERVERS or " + DEFAULT_SERVERS + ")",
-                "-s",
-                "-server",
-                "--server");
-        option(spec, "COMMANDS", "run these commands, separated by ;", "-c", "--command");
-        option(spec, "FILE", "run the commands in this file; - for standard input", "-f", "--file");
-        option(spec, "FORMAT", "json or text (default)", "-o", "--output");
-        option(spec, "MS", "session time-out (default " + DEFAULT_TIMEOUT_MS + ")", "--timeout", "-timeout");
-        option(
-                spec,
-                "MS",
-                "how long to wait for a connection (default " + DEFAULT_CONNECT_TIMEOUT_MS + ")",
-                "--connect-timeout");
-        option(spec, "SOURCE", "credentials from @FILE or env:NAME (default: PADDOCK_AUTH)", "--auth");
-        flag(spec, "be the super user of the server on this machine", "--operator");
-        option(
-                spec,
-                "FILE",
-                "settings of the ZooKeeper client (TLS, SASL)",
-                "--client-configuration",
-                "-client-configuration");
-        flag(
-                spec,
-                "wait for a connection as long as the session time-out",
-                "--wait-for-connection",
-                "-waitforconnection");
-        flag(spec, "accept a read-only server", "-r", "--read-only");
-        flag(spec, "continue after a command fails", "-k", "--keep-going");
+        OPTIONS.forEach(option -> spec.addOption(option.spec()));
         spec.addOption(OptionSpec.builder("-h", "--help")
                 .usageHelp(true)
                 .description("print this help")
@@ -230,20 +231,5 @@ final class ShellOptions {
                 .description("one command and its arguments")
                 .build());
         return spec;
-    }
-
-    private static void option(CommandSpec spec, String label, String description, String... names) {
-        spec.addOption(OptionSpec.builder(names)
-                .type(String.class)
-                .paramLabel(label)
-                .description(description)
-                .build());
-    }
-
-    private static void flag(CommandSpec spec, String description, String... names) {
-        spec.addOption(OptionSpec.builder(names)
-                .type(boolean.class)
-                .description(description)
-                .build());
     }
 }

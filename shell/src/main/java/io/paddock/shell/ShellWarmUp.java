@@ -28,6 +28,7 @@ final class ShellWarmUp {
     /** Runs commands without side effects. */
     public static void main(String[] words) {
         run("help");
+        run("get", "--help");
         run("--output", "json", "version");
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String servers = "127.0.0.1:" + silent.getLocalPort();
@@ -38,7 +39,8 @@ final class ShellWarmUp {
         loadAnswers();
         byte[] yaml = "a: b".getBytes(StandardCharsets.US_ASCII);
         new SourceReader(Map.of(), () -> yaml, SourceReader.Substitution.IN_FILES).read("-", List.of());
-        System.exit(0);
+        // This call also loads the classes for the standard streams, and exits.
+        Shell.main(new String[] {"version"});
     }
 
     private static void run(String... words) {

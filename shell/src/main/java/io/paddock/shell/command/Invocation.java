@@ -1,28 +1,26 @@
 package io.paddock.shell.command;
 
+import io.paddock.shell.line.ParsedWords;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.ShellSession;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.common.PathUtils;
-import picocli.CommandLine.ParseResult;
 
 /** A call of a command: its parsed arguments, and the shell. */
 public final class Invocation {
     private final CommandHost host;
     private final Syntax syntax;
-    private final ParseResult parsed;
+    private final ParsedWords parsed;
     private final List<String> arguments;
 
-    public Invocation(CommandHost host, Syntax syntax, ParseResult parsed) {
+    public Invocation(CommandHost host, Syntax syntax, ParsedWords parsed) {
         this.host = host;
         this.syntax = syntax;
         this.parsed = parsed;
-        this.arguments = new ArrayList<>();
-        parsed.matchedPositionals().forEach(positional -> arguments.addAll(positional.originalStringValues()));
+        this.arguments = parsed.arguments();
     }
 
     /** Returns the name of the command. */
@@ -49,18 +47,17 @@ public final class Invocation {
 
     /** Returns whether the option was given. */
     public boolean has(String option) {
-        return parsed.hasMatchedOption(option);
+        return parsed.has(option);
     }
 
     /** Returns the value of an option, if it was given. */
     public Optional<String> value(String option) {
-        return Optional.ofNullable(parsed.matchedOptionValue(option, null));
+        return parsed.value(option);
     }
 
     /** Returns all values of an option that may be given several times. */
     public List<String> values(String option) {
-        List<String> given = parsed.matchedOptionValue(option, List.of());
-        return List.copyOf(given);
+        return parsed.values(option);
     }
 
     /** Returns the value of an option as a number, or {@code otherwise}. */

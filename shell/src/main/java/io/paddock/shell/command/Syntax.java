@@ -1,11 +1,14 @@
 package io.paddock.shell.command;
 
+import io.paddock.shell.line.CommandOption;
+import io.paddock.shell.line.ParsedWords;
 import io.paddock.shell.outcome.ShellFailure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -20,7 +23,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
  * A builder for the options and parameters of a command.
  *
  * <p>A thin layer over Picocli's programmatic model (no annotations, no reflection: the shell starts faster) that adds
- * zkCli's rule for negative numbers: {@code set /x -5} sets -5, while {@code set /x -q} is an unknown option.
+ * zkCli's rule for negative numbers: {@code set /x -5} sets -5, while {@code set /x -q} is an unknown option. It
+ * builds that model only for help, completion, errors and lines that are not {@linkplain ParsedWords#ofPlain plain}.
  */
 public final class Syntax {
     /** The label of an argument that is a path of a znode; such arguments are completed. */
@@ -33,20 +37,18 @@ public final class Syntax {
     private static final String REST = "..*";
     private static final int UNMATCHED_SHOWN_MAX = 10;
 
-    private final CommandSpec spec;
-    private final List<String> labels = new ArrayList<>();
-    private final List<String> examples = new ArrayList<>();
+    private final String name;
+    private final String summary;
+    private final List<CommandOption> options = new ArrayList<>();
+    private final List<Parameter> parameters = new ArrayList<>();
+    private final List<Example> examples = new ArrayList<>();
     private final Map<String, List<String>> choices = new HashMap<>();
     private boolean hasRest;
     private boolean isTwoForDifferences;
 
     private Syntax(String name, String summary) {
-        spec = CommandSpec.create().name(name).interpolateVariables(false);
-        spec.usageMessage().description(escape(summary)).synopsisHeading("Usage: ");
-        spec.addOption(OptionSpec.builder("-?", "--help")
-                .usageHelp(true)
-                .description("print this help")
-                .build());
+        this.name = name;
+        this.summary = summary;
     }
 
     /** Begins a command with its name and a summary of one sentence. */
@@ -56,32 +58,19 @@ public final class Syntax {
 
     /** Adds an option without a value. */
     public Syntax flag(String description, String... names) {
-        spec.addOption(OptionSpec.builder(names)
-                .type(boolean.class)
-                .description(escape(description))
-                .build());
+        options.add(CommandOption.flag(escape(description), names));
         return this;
     }
 
     /** Adds an option with a value. */
     public Syntax value(String label, String description, String... names) {
-        spec.addOption(OptionSpec.builder(names)
-                .type(String.class)
-                .paramLabel(label)
-                .description(escape(description))
-                .build());
+        options.add(CommandOption.value(label, escape(description), names));
         return this;
     }
 
     /** Adds an option with a value that may be given several times. */
     public Syntax values(String label, String description, String... names) {
-        spec.addOption(OptionSpec.builder(names)
-                .type(List.class)
-                .auxiliaryTypes(String.class)
-                .arity("1")
-                .paramLabel(label)
-                .description(escape(description))
-                .build());
+        options.add(new CommandOption(CommandOption.Kind.VALUES, label, escape(description), List.of(names)));
         return this;
     }
 
@@ -98,16 +87,7 @@ public final class Syntax {
     /** Lets any number of arguments follow. */
     public Syntax rest(String label, String description) {
         hasRest = true;
-        labels.add(label);
-        spec.addPositional(PositionalParamSpec.builder()
-                .index((labels.size() - 1) + REST)
-                .arity("0" + REST)
-                .type(List.class)
-                .auxiliaryTypes(String.class)
-                .paramLabel(label)
-                .description(escape(description))
-                .build());
-        return this;
+        return positional(label, description, "0" + REST);
     }
 
     /** Names the words that complete the argument or value with this label. */
@@ -129,18 +109,18 @@ public final class Syntax {
 
     /** Adds an example to the help. */
     public Syntax example(String line, String meaning) {
-        examples.add(String.format("  %-36s %s", line, meaning));
+        examples.add(new Example(line, meaning));
         return this;
     }
 
     /** The command's name. */
     public String name() {
-        return spec.name();
+        return name;
     }
 
     /** Returns the summary of the command. */
     public String summary() {
-        return String.join(" ", spec.usageMessage().description()).replace("%%", "%");
+        return summary;
     }
 
     /** Returns the kind of the word that begins with {@code typed} and follows these options and arguments. */
@@ -148,6 +128,8 @@ public final class Syntax {
         if (typed.startsWith("@")) {
             return ExpectedWord.FILE;
         }
+        CommandSpec spec = spec();
+        List<String> labels = parameters.stream().map(Parameter::label).toList();
         int position = 0;
         boolean hasOptions = true;
         for (int i = 0; i < words.size(); i++) {
@@ -183,26 +165,42 @@ public final class Syntax {
 
     /** The first line of the help, which a usage error shows. */
     public String synopsis() {
-        return new CommandLine.Help(spec, CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+        return new CommandLine.Help(spec(), CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
                 .synopsis(0)
                 .strip();
     }
 
     /** The whole help with the examples. */
     public String help() {
+        CommandSpec spec = spec();
         if (!examples.isEmpty()) {
             List<String> footer = new ArrayList<>();
             footer.add("");
             footer.add("Examples:");
-            examples.forEach(example -> footer.add(escape(example)));
+            examples.forEach(
+                    example -> footer.add(escape(String.format("  %-36s %s", example.line(), example.meaning()))));
             spec.usageMessage().footer(footer.toArray(String[]::new));
         }
         return new CommandLine(spec).getUsageMessage(CommandLine.Help.Ansi.OFF).stripTrailing();
     }
 
     /** Reads the words after the command's name, or fails and shows the synopsis. */
-    public ParseResult parse(List<String> words) {
-        CommandLine parser = new CommandLine(spec)
+    public ParsedWords parse(List<String> words) {
+        return parsePlain(words).orElseGet(() -> parseWithPicocli(words));
+    }
+
+    Optional<ParsedWords> parsePlain(List<String> words) {
+        return ParsedWords.ofPlain(options, words).filter(plain -> accepts(plain.arguments()));
+    }
+
+    private boolean accepts(List<String> arguments) {
+        boolean isComplete = parameters.stream().skip(arguments.size()).noneMatch(Parameter::isRequired);
+        boolean hasRoom = hasRest || arguments.size() <= parameters.size();
+        return isComplete && hasRoom && arguments.stream().noneMatch(word -> word.startsWith("-"));
+    }
+
+    ParsedWords parseWithPicocli(List<String> words) {
+        CommandLine parser = new CommandLine(spec())
                 .setExpandAtFiles(false)
                 .setUnmatchedOptionsArePositionalParams(true)
                 .setUnmatchedArgumentsAllowed(true)
@@ -213,7 +211,7 @@ public final class Syntax {
                 refuseUnknownOptions(words, result);
                 refuseTooMany(parser, result.unmatched());
             }
-            return result;
+            return ParsedWords.of(result);
         } catch (ParameterException e) {
             throw usage(e.getMessage());
         }
@@ -249,20 +247,49 @@ public final class Syntax {
     }
 
     private Syntax positional(String label, String description, String arity) {
-        labels.add(label);
-        spec.addPositional(PositionalParamSpec.builder()
-                .index(Integer.toString(labels.size() - 1))
-                .arity(arity)
-                .required(arity.equals("1"))
-                .type(String.class)
-                .paramLabel(label)
-                .description(escape(description))
-                .build());
+        parameters.add(new Parameter(label, description, arity));
         return this;
+    }
+
+    private CommandSpec spec() {
+        CommandSpec spec = CommandSpec.create().name(name).interpolateVariables(false);
+        spec.usageMessage().description(escape(summary)).synopsisHeading("Usage: ");
+        spec.addOption(OptionSpec.builder("-?", "--help")
+                .usageHelp(true)
+                .description("print this help")
+                .build());
+        options.forEach(option -> spec.addOption(option.spec()));
+        for (int i = 0; i < parameters.size(); i++) {
+            spec.addPositional(parameters.get(i).spec(i));
+        }
+        return spec;
     }
 
     /** Picocli formats its texts; ours are plain. */
     private static String escape(String text) {
         return text.replace("%", "%%");
+    }
+
+    private record Example(String line, String meaning) {}
+
+    private record Parameter(String label, String description, String arity) {
+        boolean isRequired() {
+            return arity.equals("1");
+        }
+
+        PositionalParamSpec spec(int index) {
+            PositionalParamSpec.Builder builder =
+                    PositionalParamSpec.builder().arity(arity).paramLabel(label).description(escape(description));
+            if (arity.endsWith(REST)) {
+                return builder.index(index + REST)
+                        .type(List.class)
+                        .auxiliaryTypes(String.class)
+                        .build();
+            }
+            return builder.index(Integer.toString(index))
+                    .required(isRequired())
+                    .type(String.class)
+                    .build();
+        }
     }
 }

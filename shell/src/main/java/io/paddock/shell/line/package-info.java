@@ -1,5 +1,5 @@
 /**
- * Splits text into command lines and words.
+ * Splits text into command lines and words, and words into options and arguments.
  *
  * <p>Knows nothing about commands or servers.
  */

@@ -39,7 +39,7 @@ final class Connection implements Watcher {
     private final Listener listener;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition moved = lock.newCondition();
-    private final ZooKeeperAdmin zooKeeper;
+    private final SizeCheckingClient zooKeeper;
 
     @GuardedBy("lock")
     private Phase phase = Phase.CONNECTING;
@@ -98,6 +98,16 @@ final class Connection implements Watcher {
     void close() throws InterruptedException {
         become(Phase.CLOSED);
         zooKeeper.close();
+    }
+
+    /** Like {@link #close}, but the client's threads may end a moment later. */
+    void closeQuickly() throws InterruptedException {
+        if (phase() == Phase.CONNECTED) {
+            become(Phase.CLOSED);
+            zooKeeper.closeQuickly();
+        } else {
+            close();
+        }
     }
 
     /** Called by the client's event thread. */

@@ -352,7 +352,7 @@ public final class ShellSession {
             connection = Optional.empty();
         }
         if (old.isPresent()) {
-            old.get().close();
+            old.get().closeQuickly();
         }
     }
 

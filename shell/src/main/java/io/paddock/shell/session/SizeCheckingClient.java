@@ -108,6 +108,19 @@ final class SizeCheckingClient extends ZooKeeperAdmin {
         return super.multiInternal(new MultiOperationRecord(ops));
     }
 
+    /** Returns once the server has ended the session. {@link #close} would then wait for a sleep of 100 ms in the client. */
+    void closeQuickly() throws InterruptedException {
+        RequestHeader header = new RequestHeader();
+        header.setType(ZooDefs.OpCode.closeSession);
+        try {
+            cnxn.submitRequest(header, null, null, null);
+        } finally {
+            Thread cleanup = new Thread(cnxn::disconnect, "disconnect");
+            cleanup.setDaemon(true);
+            cleanup.start();
+        }
+    }
+
     boolean isAllowed(int bytes) {
         return RequestSize.isAllowed(settings, bytes + RequestSize.REST_BYTES);
     }

@@ -6,6 +6,7 @@ import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.line.CommandLineText;
+import io.paddock.shell.line.ParsedWords;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
@@ -14,7 +15,6 @@ import io.paddock.shell.output.Output;
 import io.paddock.shell.session.OtherSession;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
-import picocli.CommandLine.ParseResult;
 
 /** Runs command lines: finds the command, parses its arguments, runs it, and prints a failure. */
 public final class CommandRunner {
@@ -120,8 +120,8 @@ public final class CommandRunner {
         ShellCommand command = CommandTable.find(name).orElseThrow(() -> unknown(name));
         Syntax syntax = command.syntax();
         try {
-            ParseResult parsed = syntax.parse(words.subList(1, words.size()));
-            if (parsed.isUsageHelpRequested()) {
+            ParsedWords parsed = syntax.parse(words.subList(1, words.size()));
+            if (parsed.has("--help")) {
                 host.output().line(syntax.help());
                 return;
             }
