@@ -25,7 +25,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs each example of docs/reference/shell.md as the page has it, and checks its status, its output and its effect. */
+/** Runs each example of the pages on the shell and on provisioning, and checks its status, its output and its effect. */
 @OnAServer
 class ShellPageTest {
     private static final Pattern STATUS = Pattern.compile("# exits with (\\d+)");
@@ -46,7 +46,8 @@ class ShellPageTest {
 
     @Test
     void everyExampleHasItsDocumentedResult(ServerUnderTest.Server server) throws Exception {
-        page = new PageExamples(Files.readString(Path.of("..", "docs/reference/shell.md")));
+        page = new PageExamples(Files.readString(Path.of("..", "docs/reference/shell.md"))
+                + Files.readString(Path.of("..", "docs/operate/provisioning.md")));
         JavaCommand.installShell(folder);
         environment.put("HOME", folder.toString());
 

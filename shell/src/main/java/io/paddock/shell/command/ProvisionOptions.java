@@ -61,7 +61,11 @@ public final class ProvisionOptions {
         if (source.isEmpty() || call.values("--overlay").contains("")) {
             throw call.usage("The name of a source is empty; write . for the current folder");
         }
-        return new SourceReader(call.host().environment(), call.host()::standardInput, substitution(call))
+        return new SourceReader(
+                        call.host().environment(),
+                        call.host()::standardInput,
+                        substitution(call),
+                        warning -> call.output().advice("Warning: " + warning))
                 .read(source, selection(call), call.values("--overlay"));
     }
 

@@ -1,6 +1,7 @@
 package io.paddock.shell.outcome;
 
 import java.io.Serial;
+import java.util.Optional;
 
 /**
  * A failed command, with a reason that the user can act on.
@@ -16,6 +17,7 @@ public final class ShellFailure extends RuntimeException {
     private final ExitStatus status;
     private final String kind;
     private final String originalKind;
+    private final String hint;
 
     /** Creates a failure with a sentence for the user. */
     public ShellFailure(ExitStatus status, String message) {
@@ -23,14 +25,15 @@ public final class ShellFailure extends RuntimeException {
     }
 
     ShellFailure(ExitStatus status, String kind, String message) {
-        this(status, kind, kind, message);
+        this(status, kind, kind, message, "");
     }
 
-    private ShellFailure(ExitStatus status, String kind, String originalKind, String message) {
+    private ShellFailure(ExitStatus status, String kind, String originalKind, String message, String hint) {
         super(message, null, false, false);
         this.originalKind = originalKind;
         this.status = status;
         this.kind = kind;
+        this.hint = hint;
     }
 
     /** Returns a failure for an invalid command line. */
@@ -60,17 +63,27 @@ public final class ShellFailure extends RuntimeException {
 
     /** Returns the same failure with another status. */
     public ShellFailure withStatus(ExitStatus other) {
-        return new ShellFailure(other, kind, originalKind, getMessage());
+        return new ShellFailure(other, kind, originalKind, getMessage(), hint);
     }
 
     /** Returns the same failure with another message. */
     public ShellFailure withMessage(String message) {
-        return new ShellFailure(status, kind, originalKind, message);
+        return new ShellFailure(status, kind, originalKind, message, hint);
+    }
+
+    /** Returns the same failure with a remedy for a person at a terminal. */
+    public ShellFailure withHint(String remedy) {
+        return new ShellFailure(status, kind, originalKind, getMessage(), remedy);
+    }
+
+    /** Returns the remedy, if one is known. */
+    public Optional<String> hint() {
+        return hint.isEmpty() ? Optional.empty() : Optional.of(hint);
     }
 
     /** Returns the failure of a larger task that this failure has ended. */
     public ShellFailure causing(String message) {
-        return new ShellFailure(status, status.name(), originalKind, message);
+        return new ShellFailure(status, status.name(), originalKind, message, hint);
     }
 
     /** Returns the {@link #kind} of the first failure in a chain of {@link #causing}. */

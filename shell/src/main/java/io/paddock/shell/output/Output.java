@@ -103,6 +103,18 @@ public final class Output {
         remarks.println(text);
     }
 
+    /** Returns whether a person reads the remarks. Programs get no advice, so that their input never changes. */
+    public boolean showsAdvice() {
+        return remarks.isTerminal() && !isJson();
+    }
+
+    /** Prints a remark if {@link #showsAdvice}. */
+    public void advice(String text) {
+        if (showsAdvice()) {
+            remark(text);
+        }
+    }
+
     /** Enables the progress display and colours, because a person is at a terminal. */
     public void atTerminal() {
         isAtTerminal = true;

@@ -29,7 +29,7 @@ import org.apache.zookeeper.data.ACL;
  * The znodes that a source describes, by path below the root of the source: {@code ""} is the root, {@code "db/host"} a
  * znode under it.
  *
- * <p>Names that start with a dollar sign are the directives that {@code docs/reference/copies.md} lists. A name with a dollar
+ * <p>Names that start with a dollar sign are the directives that {@code docs/operate/provisioning.md} lists. A name with a dollar
  * sign of its own has two.
  */
 public final class DesiredTree {
@@ -253,7 +253,7 @@ public final class DesiredTree {
             int sequence = Sequences.NOT_GIVEN;
             if (node.kind() != SourceNode.Kind.CHILDREN) {
                 isGiven = !(path.isEmpty() && node.kind() == SourceNode.Kind.NOTHING);
-                content = data(node);
+                content = data(path, node);
             }
             for (Map.Entry<String, SourceNode> entry : node.children().entrySet()) {
                 SourceNode value = entry.getValue();
@@ -264,7 +264,7 @@ public final class DesiredTree {
                         }
                         isGiven = true;
                         isSecret = entry.getKey().equals("$secret");
-                        content = content(entry.getKey(), value);
+                        content = content(path, entry.getKey(), value);
                     }
                     case "$acl" -> acl = acl(value);
                     case "$subtreeAcl" -> subtreeAcls.put("/" + path, acl(value));
@@ -309,9 +309,9 @@ public final class DesiredTree {
             return number;
         }
 
-        private Content content(String directive, SourceNode value) {
+        private Content content(String path, String directive, SourceNode value) {
             if (directive.equals("$data")) {
-                return data(value);
+                return data(path, value);
             }
             String text = text(value);
             if (directive.equals("$secret")) {
@@ -325,7 +325,7 @@ public final class DesiredTree {
             }
         }
 
-        private Content data(SourceNode value) {
+        private Content data(String path, SourceNode value) {
             return switch (value.kind()) {
                 case NOTHING -> Content.NULL;
                 case TEXT -> reading.content(value.text(), value.where());
@@ -334,9 +334,18 @@ public final class DesiredTree {
                             .text()
                             .map(text -> reading.content(text, value.where()))
                             .orElse(value.bytes());
-                case LIST, CHILDREN ->
-                    throw SourceNode.failure(value.where(), "data must be a string, not a list or a mapping");
+                case LIST ->
+                    throw notData(value)
+                            .withHint(
+                                    (path.isEmpty() ? "the whole source" : "'" + path + "'")
+                                            + " is a list. Store it as one string, such as \"a,b\" or \"[a, b]\" in quotes,"
+                                            + " or as children: {\"0\": \"a\", \"1\": \"b\"}. 'put PATH @FILE' stores a whole file.");
+                case CHILDREN -> throw notData(value);
             };
+        }
+
+        private static ShellFailure notData(SourceNode value) {
+            return SourceNode.failure(value.where(), "data must be a string, not a list or a mapping");
         }
 
         private List<ACL> acl(SourceNode value) {

@@ -4,6 +4,7 @@ import io.paddock.shell.file.PropertiesFile;
 import io.paddock.shell.file.PropertiesFile.Property;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Reads Java properties. A key is a path, {@code db/host}; with or without a slash before it; dots are part of a name. A directive follows a dollar sign,
@@ -16,11 +17,13 @@ final class PropertiesSource {
      * Parses a text.
      *
      * @param file the name of the file, for messages
+     * @param warnings gets a sentence for each line that is valid but probably a mistake
      */
-    static SourceNode parse(String file, String text) {
+    static SourceNode parse(String file, String text, Consumer<String> warnings) {
         SourceNode root = SourceNode.parent(file);
         Map<String, Property> seen = new HashMap<>();
         for (Property property : PropertiesFile.parse(file, text)) {
+            warnOfSection(property, warnings);
             Property first = seen.putIfAbsent(property.key(), property);
             if (first != null) {
                 throw SourceNode.failure(
@@ -29,6 +32,14 @@ final class PropertiesSource {
             add(root, property);
         }
         return root;
+    }
+
+    /** A blank ends a key, so the rest of {@code [my db]} is its value. */
+    private static void warnOfSection(Property property, Consumer<String> warnings) {
+        if (property.key().startsWith("[") && (property.key() + property.value()).matches("\\[[^]]+]\\s*([;#].*)?")) {
+            warnings.accept(property.where() + ": this looks like an INI section, but becomes the znode '"
+                    + property.key() + "'. Properties have no sections: write each key as section/key.");
+        }
     }
 
     private static void add(SourceNode root, Property property) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Reads sources of every format, with their bases and overlays. */
@@ -18,6 +19,7 @@ public final class SourceReader {
     private final Map<String, String> environment;
     private final Supplier<byte[]> standardInput;
     private final Substitution substitution;
+    private final Consumer<String> warnings;
 
     /** Where {@code ${NAME}} stands for a variable. */
     public enum Substitution {
@@ -41,6 +43,16 @@ public final class SourceReader {
 
     /** @param standardInput what the source {@code -} is */
     public SourceReader(Map<String, String> environment, Supplier<byte[]> standardInput, Substitution substitution) {
+        this(environment, standardInput, substitution, warning -> {});
+    }
+
+    /** Creates a reader that reports probable mistakes to {@code warnings}. */
+    public SourceReader(
+            Map<String, String> environment,
+            Supplier<byte[]> standardInput,
+            Substitution substitution,
+            Consumer<String> warnings) {
+        this.warnings = warnings;
         this.environment = environment;
         this.standardInput = standardInput;
         this.substitution = substitution;
@@ -104,7 +116,8 @@ public final class SourceReader {
             case YAML -> YamlSource.parse(name, refusingEmpty(name, text, "{}"), selection.documents());
             case JSON, ZK_SHELL -> List.of(JsonSource.parse(name, text));
             case PROPERTIES ->
-                List.of(PropertiesSource.parse(name, refusingEmpty(name, text, "a line with only a # comment")));
+                List.of(PropertiesSource.parse(
+                        name, refusingEmpty(name, text, "a line with only a # comment"), warnings));
             case ZKUI -> List.of(ZkuiSource.parse(name, refusingEmpty(name, text, "a line with only a # comment")));
         };
         DesiredTree tree = below;

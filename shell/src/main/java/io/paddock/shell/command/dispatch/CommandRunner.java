@@ -45,8 +45,6 @@ public final class CommandRunner {
             return ExitStatus.DONE;
         } catch (ShellFailure failure) {
             return report(host.output(), explained(failure));
-        } catch (KeeperException e) {
-            return report(host.output(), explained(KeeperFailures.of(e)));
         } catch (InterruptedException e) {
             // Do not set the interrupt flag again after Ctrl-C, because it would stop the next command too.
             return report(host.output(), new ShellFailure(ExitStatus.INTERRUPTED, "Stopped"));
@@ -104,6 +102,7 @@ public final class CommandRunner {
                     .toString());
         } else {
             output.remark(failure.getMessage());
+            failure.hint().ifPresent(hint -> output.advice("Hint: " + hint));
         }
         return failure.status();
     }
@@ -115,7 +114,7 @@ public final class CommandRunner {
                         .orElse("; 'help' lists the commands"));
     }
 
-    private void runCommand(List<String> words) throws KeeperException, InterruptedException {
+    private void runCommand(List<String> words) throws InterruptedException {
         String name = words.get(0);
         ShellCommand command = CommandTable.find(name).orElseThrow(() -> unknown(name));
         Syntax syntax = command.syntax();
@@ -125,11 +124,21 @@ public final class CommandRunner {
                 host.output().line(syntax.help());
                 return;
             }
-            command.run(new Invocation(host, syntax, parsed));
+            runWithHints(command, new Invocation(host, syntax, parsed));
         } catch (ShellFailure failure) {
             throw syntax.isTwoForDifferences() && failure.status().equals(ExitStatus.USAGE)
                     ? failure.withStatus(ExitStatus.REFUSED)
                     : failure;
+        }
+    }
+
+    private static void runWithHints(ShellCommand command, Invocation call) throws InterruptedException {
+        try {
+            command.run(call);
+        } catch (KeeperException e) {
+            throw ErrorHints.addTo(KeeperFailures.of(e), call);
+        } catch (ShellFailure failure) {
+            throw ErrorHints.addTo(failure, call);
         }
     }
 }

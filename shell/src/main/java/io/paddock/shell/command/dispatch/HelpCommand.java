@@ -5,7 +5,6 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the commands, or explains one. */
@@ -27,20 +26,31 @@ final class HelpCommand implements ShellCommand {
             call.output().line(command.syntax().help());
             return;
         }
-        List<Json> all = new ArrayList<>();
-        for (String name : CommandTable.names()) {
-            Syntax syntax = CommandTable.find(name).orElseThrow().syntax();
-            if (call.output().isJson()) {
-                all.add(Json.object("command", Json.string(name)).and("summary", Json.string(syntax.summary())));
-            } else {
-                call.output().line(String.format("%-22s %s", name, syntax.summary()));
-            }
-        }
         if (call.output().isJson()) {
-            call.output().json(Json.array(all));
-        } else {
-            call.output().line("");
-            call.output().line("'help COMMAND' or 'COMMAND --help' shows details and examples.");
+            call.output()
+                    .json(Json.array(CommandTable.names().stream()
+                            .map(name -> Json.object("command", Json.string(name))
+                                    .and("summary", Json.string(summary(name))))
+                            .toList()));
+            return;
         }
+        if (call.output().isDataDisplayed()) {
+            for (CommandGroup group : CommandGroup.values()) {
+                call.output().line(group.title() + ":");
+                list(call, "  ", group.commands());
+            }
+        } else {
+            list(call, "", CommandTable.names());
+        }
+        call.output().line("'help COMMAND' or 'COMMAND --help' shows details and examples.");
+    }
+
+    private static void list(Invocation call, String indent, List<String> names) {
+        names.forEach(name -> call.output().line(String.format("%-22s %s", indent + name, summary(name))));
+        call.output().line("");
+    }
+
+    private static String summary(String name) {
+        return CommandTable.find(name).orElseThrow().syntax().summary();
     }
 }

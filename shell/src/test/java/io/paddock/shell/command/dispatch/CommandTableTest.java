@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.shell.command.Syntax;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -59,6 +60,12 @@ class CommandTableTest {
             })
     void everyCommandOfZkCliExists(String name) {
         assertThat(CommandTable.names()).contains(name);
+    }
+
+    @Test
+    void everyCommandIsInOneGroup() {
+        assertThat(Stream.of(CommandGroup.values()).flatMap(group -> group.commands().stream()))
+                .containsExactlyInAnyOrderElementsOf(CommandTable.names());
     }
 
     @Test

@@ -1,0 +1,65 @@
+package io.paddock.shell.command.dispatch;
+
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.tree.ZnodePaths;
+import java.util.Optional;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.data.Stat;
+
+/** Remedies for the common errors, whose messages are those of zkCli and must not change. */
+final class ErrorHints {
+    private ErrorHints() {}
+
+    /** Returns the failure with its hint. Asks the server for details only if a person will read them. */
+    static ShellFailure addTo(ShellFailure failure, Invocation call) throws InterruptedException {
+        try {
+            return call.output().showsAdvice()
+                    ? hint(failure.originalKind(), call).map(failure::withHint).orElse(failure)
+                    : failure;
+        } catch (KeeperException | ShellFailure unexplained) {
+            // The command's own error matters more.
+            return failure;
+        }
+    }
+
+    private static Optional<String> hint(String error, Invocation call) throws KeeperException, InterruptedException {
+        return switch (call.name() + " " + error) {
+            case "create NONODE", "put NONODE" -> call.has("-p") ? Optional.empty() : missingParent(call);
+            case "create NODEEXISTS" -> Optional.of("'set' changes a znode, and 'put' creates or changes it.");
+            case "create UNIMPLEMENTED" ->
+                call.value("-t")
+                        .map(ttl -> "TTL znodes need extendedTypesEnabled=true in the zoo.cfg of every server.");
+            case "set NONODE" -> Optional.of("'put -p' creates a missing znode and its parents.");
+            case "rm NOTEMPTY", "delete NOTEMPTY" ->
+                call.has("-r") ? Optional.empty() : Optional.of("'rm -r' deletes a znode with all its descendants.");
+            case "set BADVERSION", "delete BADVERSION" ->
+                stat(call).map(stat -> "the data now has version " + stat.getVersion() + ".");
+            case "setAcl BADVERSION" ->
+                call.has("-R")
+                        ? Optional.empty()
+                        : stat(call).map(stat -> "the ACL now has version " + stat.getAversion() + ".");
+            case "get NOAUTH", "ls NOAUTH", "set NOAUTH" ->
+                Optional.of("the znode's ACL forbids this; authenticate with --auth or 'addauth'.");
+            case "create NOAUTH", "delete NOAUTH" ->
+                Optional.of("the parent's ACL forbids this; authenticate with --auth or 'addauth'.");
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<String> missingParent(Invocation call) throws KeeperException, InterruptedException {
+        boolean isNamedByNumber = call.has("-s") && call.argument(0).endsWith("/");
+        String path = call.path(0);
+        String parent = isNamedByNumber || path.equals("/") ? path : ZnodePaths.parent(path);
+        Optional<String> highest = Optional.empty();
+        while (!parent.equals("/") && call.zooKeeper().exists(parent, false) == null) {
+            highest = Optional.of(parent);
+            parent = ZnodePaths.parent(parent);
+        }
+        return highest.map(missing -> missing + " does not exist; add -p to create the missing parents.");
+    }
+
+    private static Optional<Stat> stat(Invocation call) throws KeeperException, InterruptedException {
+        return Optional.ofNullable(call.zooKeeper().exists(call.path(0), false));
+    }
+}

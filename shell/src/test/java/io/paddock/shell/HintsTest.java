@@ -1,0 +1,103 @@
+package io.paddock.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.shell.command.dispatch.CommandTable;
+import io.paddock.shell.output.Sink;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.ServiceLoader;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A person at a terminal gets advice, and a program does not. */
+@OnAServer
+class HintsTest {
+    @TempDir
+    private Path directory;
+
+    private Map<String, String> environment = Map.of();
+
+    @BeforeEach
+    void useAnEmptyTree(ServerUnderTest.Server server) throws Exception {
+        environment = Map.of("PADDOCK_SERVERS", server.addressOfEmptyTree());
+    }
+
+    @Test
+    void commonErrorsAddAHintOnlyAtATerminal() {
+        run(false, "-c", "create -p /app/db; set /app 1; create /closed x world:anyone:a");
+        String mistakes = "create /app/a/b/c; create -s /queue/; create /app; set /no x; rm /app; delete /app;"
+                + " set -v 0 /app y; setAcl -v 7 /app world:anyone:r; get /closed; create /closed/a";
+
+        String shown = run(true, "-k", "-c", mistakes);
+
+        assertThat(shown)
+                .containsSubsequence(
+                        "! Node does not exist: /app/a/b/c\n! Hint: /app/a does not exist; add -p",
+                        "! Hint: /queue does not exist",
+                        "! Hint: 'set'",
+                        "! Hint: 'put -p'",
+                        "! Hint: 'rm -r'",
+                        "! Hint: 'rm -r'",
+                        "! Hint: the data now has version 1.",
+                        "! Hint: the ACL now has version 0.",
+                        "! Hint: the znode's ACL",
+                        "! Hint: the parent's ACL");
+        assertThat(run(false, "-k", "-c", mistakes)).isEqualTo(shown.replaceAll("! Hint: .*\n", ""));
+        assertThat(run(true, "-o", "json", "-k", "-c", mistakes)).doesNotContain("Hint");
+    }
+
+    @Test
+    void aRejectedTtlNamesTheSetting() throws Exception {
+        try (ServerSource plain =
+                ServiceLoader.load(ServerSource.class).findFirst().orElseGet(ZooKeeperProcess::new)) {
+            String servers = plain.start(Map.of("tickTime", "2000", "extendedTypesEnabled", "false"));
+
+            assertThat(run(true, "-s", servers, "--connect-timeout", "60000", "create", "-t", "5000", "/ttl", "x"))
+                    .contains("! Hint: TTL znodes need extendedTypesEnabled=true");
+        }
+    }
+
+    @Test
+    void aListInASourceIsNamedByItsKey() throws IOException {
+        String source = Files.writeString(directory.resolve("a.yaml"), "db:\n  hosts: [a, b]\n")
+                .toString();
+
+        assertThat(run(true, "plan", source)).contains("! Hint: 'db/hosts' is a list.", "as children");
+        assertThat(run(false, "plan", source)).endsWith("data must be a string, not a list or a mapping\n");
+    }
+
+    @Test
+    void anIniSectionInPropertiesCausesAWarning() throws IOException {
+        String source = Files.writeString(directory.resolve("a.properties"), "[db]\n[0]=[a]\n[my cache]\n")
+                .toString();
+
+        assertThat(run(true, "plan", source))
+                .contains("! Warning: " + source + ":1: this looks like an INI section", source + ":3: ")
+                .doesNotContain(source + ":2: ");
+        assertThat(run(false, "plan", source)).doesNotContain("Warning");
+    }
+
+    @Test
+    void helpIsGroupedOnlyAtATerminal() {
+        assertThat(run(true, "help")).startsWith("Read znodes:\n  ls ");
+        assertThat(run(false, "help"))
+                .startsWith("4lw ")
+                .hasLineCount(CommandTable.names().size() + 2);
+    }
+
+    private String run(boolean isTerminal, String... words) {
+        Transcript printed = new Transcript();
+        new Shell(
+                        environment,
+                        InputStream.nullInputStream(),
+                        new Sink(printed.data(), isTerminal, () -> false),
+                        new Sink(printed.remarks(), isTerminal, () -> false))
+                .run(words);
+        return printed.text();
+    }
+}
