@@ -24,7 +24,10 @@ final class DigestCount {
     private final RocksDB database;
     private final Snapshot moment;
     private final ZnodeCodec codec = new ZnodeCodec();
-    private byte[] next = {};
+
+    /** The keys of long data come first. Those records are read with their znodes. */
+    private byte[] next = {KeyLayout.DATA + 1};
+
     private long digest;
     private Optional<String> damage = Optional.empty();
     private boolean isReleased;
@@ -37,14 +40,15 @@ final class DigestCount {
     /** Reads the next records. Returns whether {@link #damage} is final. */
     boolean step() throws RocksDBException {
         try (ReadOptions options = new ReadOptions().setSnapshot(moment).setFillCache(false);
-                RocksIterator records = database.newIterator(options)) {
+                RocksIterator records = database.newIterator(options);
+                LongDataScan longData = new LongDataScan(database, options)) {
             long bytes = 0;
             for (records.seek(next); records.isValid() && damage.isEmpty(); records.next()) {
                 next = records.key();
                 if (bytes >= STEP_BYTES) {
                     return false;
                 }
-                bytes += RECORD_BYTES + count(next, records.value(), options);
+                bytes += RECORD_BYTES + count(next, records.value(), longData);
             }
             records.status();
             Position position = RocksStateStore.readPosition(database, options);
@@ -59,9 +63,9 @@ final class DigestCount {
     }
 
     /** Returns the number of bytes that were read. Indexes are no part of the digest; long data counts with its znode. */
-    private int count(byte[] key, byte[] value, ReadOptions options) throws RocksDBException {
+    private int count(byte[] key, byte[] value, LongDataScan longData) throws RocksDBException {
         if (key[0] == KeyLayout.ZNODE) {
-            return value.length + countZnode(KeyLayout.pathOf(key), codec.decodeAll(value), options);
+            return value.length + countZnode(KeyLayout.pathOf(key), codec.decodeAll(value), longData);
         }
         if (key[0] == KeyLayout.SESSION) {
             digest += SessionTable.digestOf(SmallRecordCodec.decodeSession(KeyLayout.numberOf(key, Long.BYTES), value));
@@ -73,19 +77,14 @@ final class DigestCount {
         return value.length;
     }
 
-    private int countZnode(String path, CachedZnode found, ReadOptions options) throws RocksDBException {
-        Bytes data = found.hasData() ? found.data() : longData(path, options);
+    private int countZnode(String path, CachedZnode found, LongDataScan longData) throws RocksDBException {
+        Bytes data = found.hasData() ? found.data() : longData.dataOf(path);
         digest += StateDigest.ofZnode(path, found.znode());
         if (StateDigest.ofData(data) != found.znode().dataDigest()) {
             damage = Optional.of("the data of the znode with czxid 0x"
                     + Long.toHexString(found.znode().stat().czxid()) + " does not match its digest");
         }
         return data.isNull() ? 0 : data.length();
-    }
-
-    private Bytes longData(String path, ReadOptions options) throws RocksDBException {
-        byte[] value = database.get(options, KeyLayout.ofPath(KeyLayout.DATA, path));
-        return value == null ? Bytes.NULL : ZnodeCodec.decodeData(value);
     }
 
     Optional<String> damage() {
