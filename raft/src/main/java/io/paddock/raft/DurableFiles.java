@@ -127,4 +127,9 @@ public final class DurableFiles {
             }
         });
     }
+
+    /** Returns whether a failure is the system's EIO, for which neither Java nor RocksDB has a type. */
+    public static boolean isDeviceError(Exception failure) {
+        return String.valueOf(failure.getMessage()).contains("Input/output error");
+    }
 }

@@ -626,6 +626,11 @@ public final class RaftNode implements AutoCloseable {
         return new MembersChange(division(), client, calls.incrementAndGet()).run(expected, wanted);
     }
 
+    /** See {@link FollowerReports#failedReads}. */
+    public long failedReads() {
+        return reports.failedReads();
+    }
+
     /** Lets the next entry begin another file of the log. */
     public void endSegment() {
         SegmentEnd.request(division().getRaftLog());

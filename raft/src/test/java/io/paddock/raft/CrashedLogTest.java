@@ -238,7 +238,7 @@ class CrashedLogTest {
             Path segment = log(only).resolve(segments(only).get(1));
             earlier.put(segment, Files.readAllBytes(segment));
             only.write("last".repeat(50_000));
-            LogScan scan = new LogScan(new StoredLog(log(only)), only.snapshots());
+            LogScan scan = new LogScan(new StoredLog(log(only)), only.snapshots(), () -> 0);
             assertThat(scan.run(() -> true)).isEmpty();
             only.stop();
             for (Map.Entry<Path, byte[]> file : earlier.entrySet()) {
@@ -254,6 +254,8 @@ class CrashedLogTest {
                 assertThatThrownBy(() -> only.start(StartMode.FOUNDING)).isInstanceOf(DamagedLogException.class);
                 Files.write(file.getKey(), sound);
             }
+            Files.delete(log(only).resolve(segments(only).get(0)));
+            assertThat(scan.run(() -> true)).get().asString().contains("has entry 0");
         }
     }
 

@@ -4,6 +4,7 @@ import io.paddock.raft.Quorum;
 import io.paddock.raft.transport.FollowerNote;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The round trips and notes of the followers that answer this leader, from their last heartbeats. Thread-safe. */
 public final class FollowerReports {
@@ -11,6 +12,7 @@ public final class FollowerReports {
     private final Map<Integer, Report> reports = new ConcurrentHashMap<>();
     private final Confirmations confirmations = new Confirmations();
     private final ReadRounds readRounds = new ReadRounds();
+    private final AtomicLong failedReads = new AtomicLong();
     private volatile long majorityRoundTripNanos;
 
     record Report(long roundTripNanos, FollowerNote note) {}
@@ -60,5 +62,14 @@ public final class FollowerReports {
     /** Returns the reads that wait until the followers have accepted this leader again. */
     public ReadRounds readRounds() {
         return readRounds;
+    }
+
+    void readFailed() {
+        failedReads.incrementAndGet();
+    }
+
+    /** Returns how often this server could not read the entries that a follower needs. */
+    public long failedReads() {
+        return failedReads.get();
     }
 }

@@ -335,6 +335,9 @@ public final class PipelinedLogAppender extends LogAppenderBase
     }
 
     private void failed(String what, IOException cause) {
+        if (cause instanceof RaftLogIOException) {
+            reports.readFailed();
+        }
         // Logs the failures 1, 2, 4, 8 and so on.
         int count = failures.incrementAndGet();
         reports.remove(id);

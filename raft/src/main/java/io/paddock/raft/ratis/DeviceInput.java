@@ -1,6 +1,7 @@
 package io.paddock.raft.ratis;
 
 import com.sun.nio.file.ExtendedOpenOption;
+import io.paddock.raft.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -41,13 +42,10 @@ final class DeviceInput extends InputStream {
             return input;
         } catch (IOException rejected) {
             channel.close();
+            if (DurableFiles.isDeviceError(rejected)) {
+                throw rejected;
+            }
             return Files.newInputStream(file);
-        }
-    }
-
-    static byte[] readAll(Path file, ByteBuffer block) throws IOException {
-        try (InputStream in = open(file, block)) {
-            return in.readAllBytes();
         }
     }
 

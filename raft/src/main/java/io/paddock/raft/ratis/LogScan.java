@@ -1,9 +1,11 @@
 package io.paddock.raft.ratis;
 
 import io.paddock.raft.DamagedLogException;
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.ratis.server.raftlog.segmented.FlushMark;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** Checks that the device still has the vote, the membership and all flushed entries, while Ratis runs. For one thread. */
 public final class LogScan {
@@ -18,10 +21,12 @@ public final class LogScan {
 
     private final Path directory;
     private final SnapshotFiles snapshots;
+    private final LongSupplier firstIndex;
     private final ByteBuffer block = DeviceInput.newBlock();
 
-    /** Creates a scan without reading the disk. */
-    public LogScan(StoredLog log, SnapshotFiles snapshots) {
+    /** @param firstIndex returns the first entry that Raft has not purged, or -1 */
+    public LogScan(StoredLog log, SnapshotFiles snapshots, LongSupplier firstIndex) {
+        this.firstIndex = firstIndex;
         this.directory = log.directory();
         this.snapshots = snapshots;
     }
@@ -34,14 +39,21 @@ public final class LogScan {
      */
     public Optional<String> run(BooleanSupplier stepDone) throws IOException {
         Optional<String> found = pass(stepDone);
-        return found.isPresent() && found.equals(pass(stepDone)) ? found : Optional.empty();
+        while (found.isPresent()) {
+            Optional<String> again = pass(stepDone);
+            if (again.equals(found)) {
+                break;
+            }
+            found = again;
+        }
+        return found;
     }
 
     private Optional<String> pass(BooleanSupplier stepDone) throws IOException {
         try {
             MetadataFiles metadata = new MetadataFiles(directory);
-            metadata.term(file -> DeviceInput.readAll(file, block));
-            metadata.members(file -> DeviceInput.readAll(file, block));
+            metadata.term(this::read);
+            metadata.members(this::read);
             checkEntries(stepDone);
             return Optional.empty();
         } catch (DamagedLogException damage) {
@@ -49,11 +61,29 @@ public final class LogScan {
         }
     }
 
+    private byte[] read(Path file) throws IOException {
+        try (InputStream in = DeviceInput.open(file, block)) {
+            return in.readAllBytes();
+        } catch (IOException failed) {
+            throw explained(file, failed);
+        }
+    }
+
+    private static IOException explained(Path file, IOException failure) {
+        return DurableFiles.isDeviceError(failure)
+                ? new DamagedLogException("the device cannot read " + file)
+                : failure;
+    }
+
     private void checkEntries(BooleanSupplier stepDone) throws IOException {
         long flushed = FlushMark.ENTRY.in(directory);
         List<LogFiles.Segment> segments = LogFiles.segments(directory);
         if (segments.isEmpty() && flushed > snapshots.newestIndex()) {
             LogTailCheck.requireFlushed(directory, snapshots.newestIndex());
+        }
+        long first = firstIndex.getAsLong();
+        if (!segments.isEmpty() && first >= 0 && first < segments.get(0).first()) {
+            LogTailCheck.requireFlushed(directory, first - 1);
         }
         for (int i = 0; i < segments.size(); i++) {
             long last = i + 1 < segments.size()
@@ -85,6 +115,8 @@ public final class LogScan {
             return stepDone.getAsBoolean();
         } catch (NoSuchFileException purgedOrRenamed) {
             return true;
+        } catch (IOException failed) {
+            throw explained(file, failed);
         }
     }
 }

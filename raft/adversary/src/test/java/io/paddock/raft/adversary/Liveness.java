@@ -121,15 +121,39 @@ final class Liveness {
         firstWrite = ledger.written();
         beginNanos = world.simulation().now();
         int ordersMax = plan.hasDisasters() ? ORDERS_MAX : 0;
+
         for (int i = 0; i < ordersMax && !await(this::allServe, ORDER_DELAY_MS); i++) {
-            if (!emptyStrays()) {
+            if (!acceptCuts() && !emptyStrays()) {
                 leader().ifPresentOrElse(this::bringBackOthers, this::branchIfNeeded);
             }
         }
         require(
                 Property.ALL_SERVE,
-                this::allServe,
+                () -> !acceptCuts() && allServe(),
                 leader().isEmpty() ? "no entry can be written any more" : "a member never serves");
+    }
+
+    /**
+     * A cut log next to a lost one needs an operator. These disks tear only what was not flushed, so the decision excuses no
+     * lost write. Returns whether it was needed.
+     */
+    private boolean acceptCuts() {
+        boolean hasLostLog = servers.stream()
+                .flatMap(server -> server.report().stream())
+                .anyMatch(report -> report.phase() == Phase.WAITING && !report.hasLog());
+        List<Server> cut = servers.stream()
+                .filter(server -> hasLostLog
+                        && leader().isEmpty()
+                        && server.report().filter(ServerReport::hasCutLog).isPresent())
+                .toList();
+        for (Server server : cut) {
+            long lastTerm = server.report().orElseThrow().term();
+            server.note("-- gets the operator's consent to its cut");
+            server.kill(false);
+            server.data().forgetCuts(server.settings().logDirectory(), lastTerm);
+            server.start();
+        }
+        return !cut.isEmpty();
     }
 
     /** Gives the servers that have joined the other ensemble an empty disk. Returns whether it has found any. */
@@ -260,7 +284,9 @@ final class Liveness {
 
     /** A single voter also needs its record. */
     private boolean allVotersHaveLogs(Map<Integer, ServerReport> reports) {
-        LogMembership newest = reports.values().stream()
+        LogMembership newest = reports.keySet().stream()
+                .filter(id -> isProbed(id, reports))
+                .map(reports::get)
                 .map(ServerReport::membership)
                 .reduce(LogMembership.NONE, LogMembership::orNewer);
         List<ServerReport> withLogs = newest.quorum().voters().stream()
@@ -277,6 +303,12 @@ final class Liveness {
                 .toList();
         return withLogs.size() == newest.quorum().voters().size()
                 && withLogs.stream().map(ServerReport::clusterId).distinct().count() == 1;
+    }
+
+    /** Nobody learns of the membership in the record of a server that is neither a member nor listed. */
+    private boolean isProbed(int id, Map<Integer, ServerReport> reports) {
+        return reports.values().stream().anyMatch(report -> report.membership().includes(id))
+                || servers.stream().anyMatch(other -> other.id() != id && includes(other.lines(), servers.get(id - 1)));
     }
 
     private void give(Server server, RecoveryOrder order) {

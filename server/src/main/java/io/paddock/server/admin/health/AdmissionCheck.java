@@ -72,7 +72,12 @@ record AdmissionCheck(Map<Integer, ServerReport> reports, Map<Integer, Long> for
     private Optional<Problem> troubleOf(int server) {
         return Optional.ofNullable(troubles.get(server))
                 .filter(text -> !foreign.containsKey(server))
-                .map(text -> new Problem(Severity.WARNING, "repairing", OptionalInt.of(server), text, Trouble.REMEDY));
+                .map(text -> new Problem(
+                        Severity.WARNING,
+                        "repairing",
+                        OptionalInt.of(server),
+                        text,
+                        problemOf(server).map(Problem::remedy).orElse(Trouble.REMEDY)));
     }
 
     private Optional<Problem> problemOf(int server) {

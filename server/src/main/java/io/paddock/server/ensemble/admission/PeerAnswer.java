@@ -83,6 +83,9 @@ public record PeerAnswer(
         fields.put("announced", announced);
         fields.put("allowanceSpent", isAllowanceSpent);
         fields.put("roster", roster);
+        if (report.hasCutLog()) {
+            fields.put("cut", true);
+        }
         if (!trouble.isEmpty()) {
             fields.put("trouble", trouble);
         }
@@ -107,7 +110,8 @@ public record PeerAnswer(
                 fields.membership(),
                 fields.rollback(),
                 fields.branch(),
-                fields.isSet("allowsWiped"));
+                fields.isSet("allowsWiped"),
+                fields.has("cut"));
         return new PeerAnswer(
                 report,
                 fields.number("incarnation"),

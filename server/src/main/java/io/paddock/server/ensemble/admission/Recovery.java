@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** Decides what replaces the promises that a server has lost. Each result is its next record. */
@@ -61,11 +62,21 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         if (leader.isPresent() && (hasWitnesses() || isLossAllowed())) {
             return Optional.of(learner(leader.get().term(), leader.get().last()));
         }
-        if (hasWitnesses() && absentVoters().isEmpty()) {
+        if (hasWitnesses() && absentVoters().isEmpty() && (!mayHideCutEntries() || isLossAllowed())) {
             return Optional.of(
                     learner(survey.term(), survey.report(bestOf(withLogs())).last()));
         }
         return Optional.empty();
+    }
+
+    /** Whether a log that is unreadable or not mounted may have the last copy of entries that others have cut. */
+    private boolean mayHideCutEntries() {
+        IntPredicate isCut = voter -> survey.report(voter).hasCutLog();
+        IntPredicate isHidden = voter -> survey.report(voter).phase() == Phase.WAITING
+                && !survey.report(voter).hasLog();
+        return voters().stream().anyMatch(isCut::test)
+                && voters().stream().anyMatch(isHidden::test)
+                && survey.membership().quorum().isMetWhere(isCut.or(isHidden));
     }
 
     private boolean hasWitnesses() {
@@ -199,7 +210,8 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
                 .map(voter -> survey.report(voter).last())
                 .max(Comparator.naturalOrder())
                 .orElse(LogPosition.START);
-        boolean isBestKnown = survey.isComplete() && (absentVoters().isEmpty() || isLossAllowed());
+        boolean isBestKnown =
+                survey.isComplete() && ((absentVoters().isEmpty() && !mayHideCutEntries()) || isLossAllowed());
         Predicate<LogPosition> isEnough = last -> last.term() > term || (isBestKnown && !last.isBefore(best));
         Set<Integer> electable =
                 survey.peersWhere(reply -> isEnough.test(reply.report().last()));

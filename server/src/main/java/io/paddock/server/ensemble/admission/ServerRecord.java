@@ -87,8 +87,7 @@ public record ServerRecord(
 
     /** Returns the record of a server whose log is unreadable. */
     public ServerRecord withCorruptLog(String damage) {
-        return with(Condition.CORRUPT_LOG, "its log is damaged (" + damage + ")")
-                .edited(draft -> draft.task = Task.NONE);
+        return with(Condition.CORRUPT_LOG, damage).edited(draft -> draft.task = Task.NONE);
     }
 
     /** Returns the record after the server has moved the files that its task names out of the way. */

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param rollback see {@link ServerRecord#rollback}
  * @param branch see {@link ServerRecord#branch}
  * @param allowsWiped whether it has {@code paddock.allowWipedServer} set
+ * @param hasCutLog whether it has cut entries off its log that it may have acknowledged
  */
 public record ServerReport(
         long clusterId,
@@ -35,7 +36,8 @@ public record ServerReport(
         LogMembership membership,
         Optional<Rollback> rollback,
         Optional<Branch> branch,
-        boolean allowsWiped) {
+        boolean allowsWiped,
+        boolean hasCutLog) {
     /** The index in {@link #last} for a server of an earlier release that does not report where its log ends. */
     public static final long UNKNOWN_INDEX = Long.MAX_VALUE;
 
@@ -69,7 +71,8 @@ public record ServerReport(
                 membership(record, raft.map(RaftView::membership).orElse(LogMembership.NONE)),
                 record.rollback(),
                 record.branch(),
-                facts.settings().has(AdmissionSettings.Option.ALLOW_WIPED));
+                facts.settings().has(AdmissionSettings.Option.ALLOW_WIPED),
+                raft.filter(view -> view.cutTerm() > 0).isPresent());
     }
 
     private static Service service(AdmissionState state, LocalFacts facts) {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class Trouble {
     /** Applies to every description. */
     public static final String REMEDY =
-            "Start all voters and keep them running. If they have lost their data too, run `paddock recover`; see docs/operate/runbooks/corrupt-files.md.";
+            "Start all voters, and save a backup while you can. If this lasts, follow docs/operate/runbooks/corrupt-files.md.";
 
     private static final Pattern DIRECTORIES = Pattern.compile("[^\\s(]*/");
     private static final int CHARACTERS_MAX = 400;
@@ -28,7 +28,7 @@ public final class Trouble {
             return "";
         }
         if (state.electable().filter(Set::isEmpty).isPresent()) {
-            return "has cut an unreadable end off its newest file log_*, and elects no leader until all voters answer";
+            return "has cut an unreadable end off its newest file log_*, and elects no leader until all voters answer with their logs";
         }
         return damage.map(found -> "has a corrupt file: " + shown(found)).orElse("");
     }

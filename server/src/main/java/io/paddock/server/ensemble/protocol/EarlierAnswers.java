@@ -48,6 +48,7 @@ public record EarlierAnswers(
                 report.isIntact() ? membership(welcome.standing(), status, report) : LogMembership.NONE,
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 false);
         return new PeerAnswer(
                 translated, welcome.incarnation(), welcome.lastSeen(), Long.MAX_VALUE, false, welcome.roster());

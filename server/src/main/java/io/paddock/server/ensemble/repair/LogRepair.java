@@ -30,10 +30,11 @@ final class LogRepair {
     private final ReplacementFetch fetch;
     private Optional<String> damage = Optional.empty();
     private int sparedRounds;
+    private long failedReadsSeen;
 
     LogRepair(
             StoredLog log, Membership membership, RaftNode raft, PeerRequestHandler requests, ReplacementFetch fetch) {
-        this.scan = new LogScan(log, membership.snapshots());
+        this.scan = new LogScan(log, membership.snapshots(), () -> raft.status().firstIndex());
         this.self = membership.id();
         this.admission = membership.admission();
         this.raft = raft;
@@ -43,6 +44,8 @@ final class LogRepair {
 
     /** Reads the whole log. Known corruption ends when its file is purged or replaced. */
     void check(BooleanSupplier stepDone) {
+        boolean isNeeded = isUrgent();
+        failedReadsSeen = raft.failedReads();
         try {
             Optional<String> found = scan.run(stepDone);
             if (found.isPresent() && damage.isEmpty()) {
@@ -50,9 +53,20 @@ final class LogRepair {
             }
             damage = found;
             requests.reportDamage(found);
+            if (found.isPresent() && isNeeded) {
+                // The follower then gets a snapshot. Otherwise it would wait for this repair, and the repair for it.
+                raft.releaseUpTo(raft.appliedIndex());
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
         } catch (IOException failed) {
             LOG.warn("could not check the store for damage: {}", failed.getMessage());
         }
+    }
+
+    /** Returns whether entries for a follower were unreadable since the last check. */
+    boolean isUrgent() {
+        return raft.failedReads() != failedReadsSeen;
     }
 
     /** Restarts the server if that is due. Call it about once a second. */

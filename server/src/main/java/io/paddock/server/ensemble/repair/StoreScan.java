@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.repair;
 
 import io.paddock.raft.Checkpoint;
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.ratis.StoredLog;
 import io.paddock.server.config.Periods;
@@ -67,7 +68,7 @@ final class StoreScan {
         while (pause(pauseNanos)) {
             workNanos = 0;
             restedNanos = System.nanoTime();
-            Optional<String> damage = pass();
+            Optional<String> damage = pass(false);
             if (damage.isPresent()) {
                 return damage;
             }
@@ -84,6 +85,10 @@ final class StoreScan {
         long begin = System.nanoTime();
         while (rest(LOOK_NANOS)) {
             whileIdle.run();
+            if (logRepair.isUrgent()) {
+                restedNanos = System.nanoTime();
+                logRepair.check(this::stepDone);
+            }
             logRepair.proceed();
             if (System.nanoTime() - begin >= nanos || snapshots.transfers() != transfersSeen) {
                 transfersSeen = snapshots.transfers();
@@ -93,7 +98,7 @@ final class StoreScan {
         return false;
     }
 
-    private Optional<String> pass() {
+    private Optional<String> pass(boolean isRepeated) {
         try {
             Optional<Checkpoint> corrupt = corruptCheckpoint();
             Optional<String> damage =
@@ -108,6 +113,9 @@ final class StoreScan {
             }
             return damage;
         } catch (IOException | StoreException failed) {
+            if (failed instanceof StoreException && DurableFiles.isDeviceError(failed)) {
+                return isRepeated ? Optional.ofNullable(failed.getMessage()) : pass(true);
+            }
             if (stop.getCount() > 0) {
                 LOG.warn("could not check the store for damage: {}", failed.getMessage());
             }

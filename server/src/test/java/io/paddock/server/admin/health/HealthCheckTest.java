@@ -379,6 +379,7 @@ class HealthCheckTest {
                 LogMembership.NONE,
                 rollback,
                 Optional.empty(),
+                false,
                 false);
         return new AdmissionCheck(Map.of(3, report), Map.of(), Map.of());
     }

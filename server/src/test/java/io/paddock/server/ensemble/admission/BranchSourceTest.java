@@ -35,6 +35,7 @@ final class BranchSourceTest {
                 LogMembership.of(LINES, last),
                 Optional.empty(),
                 Optional.of(new Branch(5, last, BRANCH_TERM)),
+                false,
                 false);
         AdmissionSettings settings = new AdmissionSettings(2, LINES, Set.of());
         LocalFacts facts = new LocalFacts(

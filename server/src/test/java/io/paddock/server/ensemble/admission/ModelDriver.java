@@ -232,7 +232,7 @@ record ModelDriver(ModelWorld world, int id, Runnable crashPoint) {
     private void startRaft() {
         ServerRecord record = self().state.record();
         if (self().isLogCorrupt || (self().log.size() < self().store.size() && record.task() == Task.NONE)) {
-            world.edit(id, next -> next.stored = record.withCorruptLog("in the model"));
+            world.edit(id, next -> next.stored = record.withCorruptLog("its log is damaged"));
             start();
             return;
         }

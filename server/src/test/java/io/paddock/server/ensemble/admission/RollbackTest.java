@@ -119,6 +119,7 @@ final class RollbackTest {
                 members,
                 rollback,
                 Optional.empty(),
+                false,
                 false);
         return new ProbeReply(report, 0, false, false, false, "");
     }

@@ -183,6 +183,7 @@ final class ProposalTest {
                 LogMembership.NONE,
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 false);
     }
 
@@ -201,6 +202,7 @@ final class ProposalTest {
                 membership(server, lines, last),
                 Optional.empty(),
                 server.contains("branch") ? Optional.of(new Branch(A, last, 1)) : Optional.empty(),
+                false,
                 false);
     }
 

@@ -110,9 +110,11 @@ public final class HealthCommand implements ShellCommand {
         List<ServerReport> serving =
                 servers.stream().filter(ServerReport::isServing).toList();
         if (serving.isEmpty()) {
+            remarks.addAll(troubles(call));
+        }
+        if (serving.isEmpty() && remarks.isEmpty()) {
             remarks.add(
                     "None of these servers serves clients. Start a majority of the ensemble; the console of a running server shows which servers it reaches.");
-            remarks.addAll(troubles(call));
         }
         for (ServerReport server : serving) {
             try (OtherSession session = call.session().openWithoutRoot(server.address())) {

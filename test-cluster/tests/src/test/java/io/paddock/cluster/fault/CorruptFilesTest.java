@@ -274,9 +274,39 @@ final class CorruptFilesTest {
         });
     }
 
+    @Test
+    void aFollowerCatchesUpAlthoughNoServerCanReadTheEntriesThatItLacks() throws Exception {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded(), ensemble -> {
+            List<ServerProcess> running = ensemble.servers().subList(0, 2);
+            ensemble.server(3).stop();
+            createAt(running.get(0), "/missed", DATA);
+            String first = openSegment(running.get(0)).getFileName().toString().replace("inprogress_", "") + "-";
+            // Each term begins a segment, and a start keeps only the newest ones in memory.
+            for (int term = 0; term < 4; term++) {
+                for (ServerProcess server : running) {
+                    server.stop();
+                }
+                for (ServerProcess server : running) {
+                    server.start();
+                }
+                write(running.get(0), 1);
+            }
+            for (ServerProcess server : running) {
+                spoil(segment(server, first), "/missed");
+            }
+            ensemble.server(3).start();
+            assertThat(read(ensemble.server(3), "/missed")).isEqualTo(DATA);
+            assertThat(logOf(ensemble.server(3))).contains("fetching its snapshot");
+        });
+    }
+
     private static Path openSegment(ServerProcess server) throws IOException {
+        return segment(server, "log_inprogress_");
+    }
+
+    private static Path segment(ServerProcess server, String prefix) throws IOException {
         try (Stream<Path> files = Files.walk(server.dataFolder().resolve("raft"))) {
-            return files.filter(file -> file.toString().contains("log_inprogress_"))
+            return files.filter(file -> file.toString().contains(prefix))
                     .findFirst()
                     .orElseThrow();
         }
