@@ -24,6 +24,9 @@ final class StoreScan {
     /** A pass rests this many times as long as it works. */
     private static final int REST_IN_A_PASS = 9;
 
+    /** The log is largest when the server is busiest, and its reads delay the fsyncs. */
+    private static final int REST_IN_THE_LOG = 49;
+
     /** The next pass begins after this many times the work of the last, within the limits of {@link Periods}. */
     private static final int REST_AFTER_A_PASS = 500;
 
@@ -72,7 +75,7 @@ final class StoreScan {
             if (damage.isPresent()) {
                 return damage;
             }
-            logRepair.check(this::stepDone);
+            logRepair.check(this::logStepDone);
             pauseNanos = Math.min(
                     periods.scanPauseMax().toNanos(),
                     Math.max(periods.scanPauseMin().toNanos(), workNanos * REST_AFTER_A_PASS));
@@ -135,11 +138,20 @@ final class StoreScan {
         }
     }
 
+    private boolean logStepDone() {
+        boolean isAwaited = logRepair.isUrgent() || snapshots.transfers() != transfersSeen;
+        return restAfterStep(isAwaited ? REST_IN_A_PASS : REST_IN_THE_LOG);
+    }
+
     private boolean stepDone() {
+        return restAfterStep(REST_IN_A_PASS);
+    }
+
+    private boolean restAfterStep(int times) {
         long stepNanos = System.nanoTime() - restedNanos;
         workNanos += stepNanos;
         // A step also takes long if the whole process was paused.
-        boolean goesOn = rest(Math.min(stepNanos, LOOK_NANOS) * REST_IN_A_PASS);
+        boolean goesOn = rest(Math.min(stepNanos * times, LOOK_NANOS * REST_IN_A_PASS));
         restedNanos = System.nanoTime();
         return goesOn;
     }
