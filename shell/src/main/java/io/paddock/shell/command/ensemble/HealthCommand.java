@@ -89,7 +89,7 @@ public final class HealthCommand implements ShellCommand {
             }
             report = found.get();
         } catch (ShellFailure failed) {
-            if (failed.status() == ExitStatus.NO_CONNECTION) {
+            if (failed.status().equals(ExitStatus.NO_CONNECTION)) {
                 troubles(call).forEach(call.output()::remark);
             }
             throw failed;
