@@ -264,7 +264,10 @@ public final class StoreCondition implements Membership.OwnData {
         try {
             log.verify(snapshots, appliedIndex());
             return Optional.empty();
-        } catch (DamagedLogException corrupt) {
+        } catch (IOException corrupt) {
+            if (!(corrupt instanceof DamagedLogException) && !DurableFiles.isDeviceError(corrupt)) {
+                throw corrupt;
+            }
             LOG.info("{}", corrupt.getMessage());
             return Optional.of(String.valueOf(corrupt.getMessage()));
         }
