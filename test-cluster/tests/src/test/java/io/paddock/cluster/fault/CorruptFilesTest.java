@@ -90,7 +90,7 @@ final class CorruptFilesTest {
         }
         Map<Path, byte[]> files = filesOf(victim);
         Path file = draw(files.keySet(), pattern);
-        FileDamage damage = FileDamage.values()[random.nextInt(FileDamage.values().length)];
+        FileDamage damage = List.of(FileDamage.values()).get(random.nextInt(FileDamage.values().length));
         System.out.println("seed " + SEED + ": " + damage + " in " + file + (runs ? ", running" : ", stopped"));
         damage.apply(victim.dataFolder().resolve(file), earlier.getOrDefault(file, new byte[0]), random);
         other.kill9();
