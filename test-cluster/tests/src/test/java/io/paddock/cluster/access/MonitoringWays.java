@@ -21,7 +21,7 @@ final class MonitoringWays {
 
     private static final List<String> COMMANDS = List.of(
             "conf", "cons", "crst", "dgst", "dirs", "dump", "envi", "gtmk", "hash", "isro", "mntr", "raft", "ruok",
-            "srst", "srvr", "stat", "stmk", "wchc", "wchp", "wchs");
+            "srst", "srvr", "stat", "stmk", "wait", "wchc", "wchp", "wchs");
 
     private MonitoringWays() {}
 
