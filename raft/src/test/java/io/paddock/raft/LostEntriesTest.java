@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Server 5 leads. The test plays its four followers, one of which loses its disk. */
+/** The last server leads. The test plays its followers, one of which loses its disk. */
 @Timeout(120)
 final class LostEntriesTest {
 
@@ -50,6 +50,21 @@ final class LostEntriesTest {
 
             followers.get(2).release();
             assertThat(outcome.get(30, TimeUnit.SECONDS)).isEqualTo(SubmitOutcome.APPLIED);
+        }
+    }
+
+    @Test
+    void aFollowerThatWasBeyondTheLeadersLogGetsEntriesAfterAWipe() throws Exception {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, TIMEOUTS)) {
+            PlayedFollower ahead = new PlayedFollower(ensemble.peer(1));
+            PlayedFollower other = new PlayedFollower(ensemble.peer(2));
+            TestNode leader = ensemble.node();
+            Wait.until("the leader", () -> leader.raft().isLeaderReady());
+
+            ahead.claimAndWipe(1_000);
+            assertThat(leader.write("a")).isEqualTo(SubmitOutcome.APPLIED);
+
+            Wait.until("the whole log", () -> ahead.last() > 0 && ahead.last() == other.last());
         }
     }
 }

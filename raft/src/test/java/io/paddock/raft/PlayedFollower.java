@@ -37,6 +37,9 @@ final class PlayedFollower {
     private int requests;
 
     @GuardedBy("this")
+    private long claimedCommit = -1;
+
+    @GuardedBy("this")
     private AppendEntriesRequestProto newest = AppendEntriesRequestProto.getDefaultInstance();
 
     PlayedFollower(PlayedPeer peer) {
@@ -71,7 +74,11 @@ final class PlayedFollower {
         requests++;
         newest = request;
         request.getEntriesList().forEach(entry -> entries.put(entry.getIndex(), entry));
-        if (request.hasPreviousLog() && request.getPreviousLog().getIndex() > last) {
+        if (claimedCommit >= 0 && count > 0) {
+            question.hasCommitted(claimedCommit, claimedCommit);
+            claimedCommit = -1;
+            last = -1;
+        } else if (request.hasPreviousLog() && request.getPreviousLog().getIndex() > last) {
             question.lacksEntriesFrom(last + 1);
         } else if (isHolding && count > 0) {
             held.add(question);
@@ -107,6 +114,11 @@ final class PlayedFollower {
     synchronized void refuseEntriesAsCommitted(boolean namesEarlierCommit) {
         isRefusalOutdated = namesEarlierCommit;
         refusesEntries = true;
+    }
+
+    /** Refuses the next entries because it has committed so many, as after a rollback, and then loses its log. */
+    synchronized void claimAndWipe(long commit) {
+        claimedCommit = commit;
     }
 
     /** Loses its log. */

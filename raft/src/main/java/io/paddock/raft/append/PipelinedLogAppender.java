@@ -602,7 +602,8 @@ public final class PipelinedLogAppender extends LogAppenderBase
     @Override
     public long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
         boolean isRepeated = replyNextIndex == requestFirstIndex && replyNextIndex > RaftLog.LEAST_VALID_LOG_INDEX;
-        return isRepeated ? replyNextIndex - 1 : replyNextIndex;
+        // After a rollback, an observer may have committed more than this log has. No request could start there.
+        return Math.min(isRepeated ? replyNextIndex - 1 : replyNextIndex, log.getNextIndex());
     }
 
     /** Avoids the server's getter, which creates an object on each call. This runs several times per write. */
