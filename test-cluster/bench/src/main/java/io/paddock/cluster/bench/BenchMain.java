@@ -140,7 +140,8 @@ public final class BenchMain {
                 amounts,
                 progress,
                 options.home(),
-                options.steady()));
+                options.steady(),
+                options.large()));
         out.print(FactsReport.table(facts, options.hasColor()));
         if (options.jsonFile().isPresent()) {
             Files.writeString(

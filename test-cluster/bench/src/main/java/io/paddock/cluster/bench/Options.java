@@ -3,8 +3,11 @@ package io.paddock.cluster.bench;
 import io.paddock.cluster.bench.load.Keyspace;
 import io.paddock.cluster.bench.load.Row;
 import io.paddock.cluster.bench.load.Span;
+import io.paddock.cluster.bench.servers.MemoryLimit;
 import io.paddock.cluster.bench.servers.ServerSetup;
+import io.paddock.cluster.bench.special.LargeStep;
 import io.paddock.cluster.bench.special.Special;
+import io.paddock.cluster.bench.special.SpecialPlan;
 import io.paddock.cluster.bench.steady.SteadyPlan;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -35,13 +38,28 @@ import picocli.CommandLine.Spec;
         separator = " ",
         usageHelpWidth = 120)
 final class Options {
-    static final Map<String, String> STEADY_DEFAULTS = Map.of(
+    private static final Map<String, String> STEADY_DEFAULTS = Map.of(
             "--against", "zookeeper",
             "--ensemble", "3",
             "--seconds", "20",
             "--warmup", "40",
             "--size", "300",
             "--znodes", "200k");
+    private static final Map<String, String> LARGE_DEFAULTS =
+            Map.of("--ensemble", "3", "--rounds", "1", "--heap", "256m", "--size", "1k", "--znodes", "10m");
+    private static final Map<String, String> SESSIONS_DEFAULTS =
+            Map.of("--ensemble", "3", "--sessions", "50k", "--seconds", "35");
+
+    /** The options for which special runs have defaults of their own. */
+    static final Map<Special, Map<String, String>> SPECIAL_DEFAULTS = Map.of(
+            Special.STEADY,
+            STEADY_DEFAULTS,
+            Special.DISKS,
+            STEADY_DEFAULTS,
+            Special.LARGE,
+            LARGE_DEFAULTS,
+            Special.SESSIONS,
+            SESSIONS_DEFAULTS);
 
     private static final int PORT_MAX = 65_535;
     private static final String DEFAULT = " (${DEFAULT-VALUE})";
@@ -107,6 +125,15 @@ final class Options {
     @Option(names = "--tls", description = "for steady: TLS for clients and between servers")
     private boolean hasTls;
 
+    @Option(names = "--steps", paramLabel = "STEP[,...]", description = "for large" + DEFAULT)
+    private String steps = String.join(",", LargeStep.names());
+
+    @Option(names = "--memory", paramLabel = "SIZE|none", description = "for large: each server's cgroup" + DEFAULT)
+    private String memory = "1g";
+
+    @Option(names = "--cgroup", paramLabel = "DIR", description = "the parent of these cgroups (that of bin/bench)")
+    private Path cgroup;
+
     @Option(
             names = "--output",
             arity = "2",
@@ -136,19 +163,20 @@ final class Options {
      */
     static Options parse(List<String> arguments) {
         Options options = read(arguments);
-        if ((options.special == Special.STEADY || options.special == Special.DISKS) && !options.is("--servers")) {
-            options = read(options.withSteadyDefaults(arguments));
+        if (options.is("--special") && !options.is("--servers")) {
+            options = read(options.withSpecialDefaults(arguments));
         }
         if (!options.wantsHelp) {
             options.checkValues();
             options.checkCombinations();
+            options.checkLargeAndSessions();
         }
         return options;
     }
 
-    private List<String> withSteadyDefaults(List<String> arguments) {
+    private List<String> withSpecialDefaults(List<String> arguments) {
         List<String> all = new ArrayList<>();
-        STEADY_DEFAULTS.forEach((name, value) -> {
+        SPECIAL_DEFAULTS.getOrDefault(special, Map.of()).forEach((name, value) -> {
             if (!is(name)) {
                 all.addAll(List.of(name, value));
             }
@@ -221,6 +249,28 @@ final class Options {
             refuseIf(
                     is("--series") && series.of() == ParameterSeries.Of.SERVERS,
                     "--series servers=... starts servers, so it does not take --servers");
+        }
+    }
+
+    private void checkLargeAndSessions() {
+        if (special == Special.LARGE || special == Special.SESSIONS) {
+            refuseIf(ensemble < 3, "--special " + special.title() + " needs --ensemble with 3 or more servers");
+        }
+        if (special == Special.LARGE) {
+            refuseIf(
+                    against.equals("zookeeper"),
+                    "--special large needs Paddock, so it does not take --against zookeeper");
+            refuseIf(
+                    keyspace().valueBytes() > SteadyPlan.VALUE_BYTES_MAX,
+                    "--special large takes a --size of at most " + SteadyPlan.VALUE_BYTES_MAX);
+            refuseIf(
+                    !memory.matches("none|[1-9]\\d*[mMgG]"),
+                    "--memory is none or a size such as 1g, not '" + memory + "'");
+            large();
+        } else {
+            refuseIf(
+                    is("--steps") || is("--memory") || is("--cgroup"),
+                    "--steps, --memory and --cgroup are only for --special large");
         }
     }
 
@@ -347,6 +397,17 @@ final class Options {
                 znodes,
                 keyspace().valueBytes(),
                 hasTls);
+    }
+
+    SpecialPlan.Large large() {
+        List<LargeStep> selected = LargeStep.select(List.of(steps.split(",", -1)))
+                .orElseThrow(() -> new UsageException(
+                        "--steps takes " + String.join(", ", LargeStep.names()) + ", not '" + steps + "'"));
+        return new SpecialPlan.Large(
+                selected,
+                memory.equals("none")
+                        ? Optional.empty()
+                        : Optional.of(new MemoryLimit(memory, Optional.ofNullable(cgroup))));
     }
 
     /** Returns the file for the figures in JSON. */

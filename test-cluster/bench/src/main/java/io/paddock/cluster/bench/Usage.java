@@ -23,6 +23,8 @@ final class Usage {
           bin/bench --special failover --rounds 10 --against zookeeper
           bin/bench --special takeover --znodes 1m --rounds 1
           bin/bench --special steady --tls
+          bin/bench --special large --znodes 1m --steps restart,replace
+          bin/bench --special sessions --ensemble 5 --against zookeeper
 
         exit status: 0 all was measured; 1 servers or rows failed; 2 a wrong command line
         """;
@@ -40,8 +42,10 @@ final class Usage {
         for (Special special : Special.values()) {
             text.append(String.format(Locale.ROOT, "  %-28s %s%n", special.title(), special.meaning()));
         }
-        text.append("\ndefaults of --special steady:\n ");
-        new TreeMap<>(Options.STEADY_DEFAULTS).forEach((name, value) -> text.append(" " + name + " " + value));
+        new TreeMap<>(Options.SPECIAL_DEFAULTS).forEach((special, defaults) -> {
+            text.append("\ndefaults of --special " + special.title() + ":\n ");
+            new TreeMap<>(defaults).forEach((name, value) -> text.append(" " + name + " " + value));
+        });
         return text.append('\n').append(EXAMPLES).toString();
     }
 

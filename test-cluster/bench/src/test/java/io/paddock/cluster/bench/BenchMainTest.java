@@ -2,6 +2,7 @@ package io.paddock.cluster.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.bench.special.LargeStep;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -69,6 +70,24 @@ final class BenchMainTest {
         assertThat(run("--servers", "127.0.0.1:" + port)).isEqualTo(1);
 
         assertThat(printed()).contains("no server at 127.0.0.1:" + port);
+    }
+
+    @Test
+    void theLargeRunReportsEveryStepAndVerifiesSamples() {
+        int status = run("--home ../.. --special large --znodes 2500 --memory none --warmup 0".split(" ", -1));
+
+        assertThat(status).as(printed()).isZero();
+        assertThat(LargeStep.names()).allSatisfy(step -> assertThat(printed()).contains(step + ": duration"));
+        assertThat(printed()).contains("longest pause", "the samples of server 3 are right");
+    }
+
+    @Test
+    void theSessionsRunCountsTenFiredWatchesForEachSessionAfterBothKills() {
+        int status =
+                run("--home ../.. --special sessions --sessions 30 --rounds 1 --seconds 1 --settle 0".split(" ", -1));
+
+        assertThat(status).as(printed()).isZero();
+        assertThat(printed()).contains("follower: watches that fired=300.0", "leader: watches that fired=300.0");
     }
 
     @Test

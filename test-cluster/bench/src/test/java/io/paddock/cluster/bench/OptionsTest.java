@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.cluster.bench.load.Row;
 import io.paddock.cluster.bench.load.Span;
+import io.paddock.cluster.bench.special.LargeStep;
 import io.paddock.cluster.bench.special.Special;
 import io.paddock.cluster.bench.steady.SteadyPlan;
 import java.net.InetSocketAddress;
@@ -20,6 +21,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class OptionsTest {
     private static Options parse(String line) {
         return Options.parse(line.isEmpty() ? List.of() : List.of(line.split(" ", -1)));
+    }
+
+    @Test
+    void theLargeRunAddsTheStepsThatTheSelectedOnesNeed() {
+        Options options = parse("--special large --steps restore,at");
+
+        assertThat(options.large().steps())
+                .containsExactly(LargeStep.LOAD, LargeStep.AT, LargeStep.BACKUP, LargeStep.RESTORE);
+        assertThat(options.steady().znodes()).isEqualTo(10_000_000);
     }
 
     @Test
@@ -97,7 +107,8 @@ final class OptionsTest {
                         .described())
                 .hasToString("{servers=, ensemble=1, delay=0, against=, rows=w1, rounds=3, seconds=6, warmup=25,"
                         + " settle=2, sessions=1k, size=128, keys=100, watchers=10000, znodes=1000000, heap=1g,"
-                        + " config=a=1 b=2, series=, special=, tls=false}");
+                        + " config=a=1 b=2, series=, special=, tls=false,"
+                        + " steps=load,reads,restart,replace,check,at,backup,restore, memory=1g, cgroup=}");
     }
 
     @Test
@@ -148,6 +159,11 @@ final class OptionsTest {
         --tls                              | --tls is only for --special steady
         --special steady --size 16k        | takes a --size of at most 8192
         --special steady --servers a:1     | does not take --servers
+        --special large --steps nap        | --steps takes load, reads
+        --special large --memory much      | --memory is none or a size
+        --special large --against zookeeper | does not take --against zookeeper
+        --special sessions --ensemble 2    | 3 or more servers
+        --memory 1g                        | only for --special large
         --output xml f                     | --output knows the format json
         --output json                      | option '--output' at index 0 (json FILE) requires at least 2 values
         --color green                      | --color is yes or no

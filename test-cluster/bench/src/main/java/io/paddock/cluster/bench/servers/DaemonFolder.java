@@ -1,10 +1,12 @@
 package io.paddock.cluster.bench.servers;
 
+import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +27,7 @@ final class DaemonFolder implements AutoCloseable {
 
     private final Path path;
     private final Queue<Process> scripts = new ConcurrentLinkedQueue<>();
+    private final Queue<Path> groups = new ConcurrentLinkedQueue<>();
     private final Thread atExit = new Thread(this::clearAway, "stop-servers-at-exit");
 
     private DaemonFolder(Path path) {
@@ -45,6 +48,13 @@ final class DaemonFolder implements AutoCloseable {
     void note(Process script) {
         scripts.removeIf(each -> !each.isAlive());
         scripts.add(script);
+    }
+
+    /** Creates a cgroup that is deleted with this directory. */
+    Path createGroup(MemoryLimit limit) {
+        Path group = limit.createGroup(path.getFileName() + "-" + (groups.size() + 1));
+        groups.add(group);
+        return group;
     }
 
     /** Returns the running process that the pid file of a data folder names. */
@@ -77,7 +87,10 @@ final class DaemonFolder implements AutoCloseable {
         found.forEach(ProcessHandle::destroy);
         found.forEach(DaemonFolder::end);
         try {
-            deleteTree();
+            deleteTree(path);
+            for (Path group : groups) {
+                deleteGroup(group);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -103,8 +116,20 @@ final class DaemonFolder implements AutoCloseable {
         }
     }
 
-    private void deleteTree() throws IOException {
-        try (Stream<Path> files = Files.walk(path)) {
+    /** A killed process stays in its cgroup until the kernel has freed its memory. */
+    private static void deleteGroup(Path group) {
+        try {
+            Deadline.in(Duration.ofSeconds(END_SECONDS))
+                    .await(
+                            "the cgroup " + group + " can be deleted",
+                            () -> group.toFile().delete());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    static void deleteTree(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);
             }

@@ -31,6 +31,12 @@ public final class JvmProbe {
         return used(run(List.of(tools.resolve("jstat").toString(), "-gc", pid)));
     }
 
+    /** Returns the stacks of all threads. It needs the JDK's tools. */
+    public static String stacks(ProcessHandle process) throws InterruptedException {
+        Path tool = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+        return run(List.of(tool.toString(), "-J-XX:TieredStopAtLevel=1", Long.toString(process.pid()), "Thread.print"));
+    }
+
     private static String run(List<String> command) throws InterruptedException {
         try {
             Process process = new ProcessBuilder(command)

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -32,6 +33,9 @@ public final class PaddockServers implements OwnServers {
     private final List<Place> places = new ArrayList<>();
     private final Map<Integer, ProcessHandle> killed = new HashMap<>();
     private final SlowNetwork network;
+    private final List<Path> groups = new ArrayList<>();
+    private Optional<MemoryLimit> memoryLimit = Optional.empty();
+    private Optional<ServerLogs> logs = Optional.empty();
     private DaemonFolder folder;
 
     /**
@@ -64,6 +68,16 @@ public final class PaddockServers implements OwnServers {
     @Override
     public OwnServers with(ServerSetup newSetup) {
         return new PaddockServers(name, home, newSetup);
+    }
+
+    /** Gives each server a cgroup. Call it before {@link #start}. */
+    public void limitMemory(MemoryLimit limit) {
+        memoryLimit = Optional.of(limit);
+    }
+
+    /** Keeps the logs outside the data directories. Call it before {@link #start}. */
+    public void logTo(ServerLogs target) {
+        logs = Optional.of(target);
     }
 
     @Override
@@ -114,6 +128,12 @@ public final class PaddockServers implements OwnServers {
             Files.write(place.config(), configLines(place));
             network.connect(server + 1, place.config());
         }
+        groups.clear();
+        if (memoryLimit.isPresent()) {
+            places.forEach(place -> groups.add(folder.createGroup(memoryLimit.get())));
+            // A build must not count against the limit.
+            awaitScript(script("start-server.sh", places.get(0), "--prepare"), places.get(0));
+        }
     }
 
     private List<String> configLines(Place place) {
@@ -145,10 +165,23 @@ public final class PaddockServers implements OwnServers {
     }
 
     private Process launch(int server) throws IOException {
-        return script("start-server.sh", places.get(server), "--daemon");
+        ProcessBuilder builder = command("start-server.sh", places.get(server), "--daemon");
+        if (memoryLimit.isPresent()) {
+            String members = groups.get(server).resolve("cgroup.procs").toString();
+            builder.command().addAll(0, List.of("sh", "-c", "echo $$ >\"$0\" && exec \"$@\"", members));
+        }
+        if (logs.isPresent()) {
+            builder.environment()
+                    .put("PADDOCK_LOG_DIR", logs.get().directoryOf(server).toString());
+        }
+        return run(builder);
     }
 
     private Process script(String script, Place place, String... options) throws IOException {
+        return run(command(script, place, options));
+    }
+
+    private ProcessBuilder command(String script, Place place, String... options) {
         List<String> command = new ArrayList<>();
         command.add(home.resolve("bin").resolve(script).toString());
         command.addAll(List.of(options));
@@ -160,6 +193,10 @@ public final class PaddockServers implements OwnServers {
                         ProcessBuilder.Redirect.appendTo(place.scriptLog().toFile()));
         builder.environment().putAll(setup.environment());
         builder.environment().put("PADDOCK_HEAP", setup.heap());
+        return builder;
+    }
+
+    private Process run(ProcessBuilder builder) throws IOException {
         Process process = builder.start();
         process.getOutputStream().close();
         folder.note(process);
@@ -217,14 +254,27 @@ public final class PaddockServers implements OwnServers {
     @Override
     public void startAgain(int server) {
         Place place = places.get(server);
-        if (killed.containsKey(server)) {
-            killed.remove(server).onExit().join();
-        }
+        awaitKilled(server);
         try {
             awaitScript(launch(server), place);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Waits until the process of a killed server is gone. */
+    public void awaitKilled(int server) {
+        if (killed.containsKey(server)) {
+            killed.remove(server).onExit().join();
+        }
+    }
+
+    /** Leaves only {@code myid} in the data directory of a killed server, as on a new disk. */
+    public void wipe(int server) throws IOException {
+        awaitKilled(server);
+        Path data = dataFolder(server);
+        DaemonFolder.deleteTree(data);
+        Files.writeString(Files.createDirectory(data).resolve("myid"), (server + 1) + "\n");
     }
 
     @Override

@@ -35,7 +35,11 @@ public enum Special {
     STEADY("400 requests a second, from the start to a rolling restart: latency, CPU time, memory, disk"),
 
     /** Sends the same load to servers with slow disks. */
-    DISKS("the load of steady with slower fsyncs: on all servers, now and then, on one; then with syncs");
+    DISKS("the load of steady with slower fsyncs: on all servers, now and then, on one; then with syncs"),
+    /** Operates a tree that exceeds the memory. */
+    LARGE("a tree beyond the servers' memory, from loading to a restore: times, pauses of the steady load"),
+    /** Kills servers with very many sessions. */
+    SESSIONS("very many sessions with ten watches each, through kill -9 of a follower and of the leader");
 
     private final String meaning;
 
@@ -81,6 +85,8 @@ public enum Special {
             case COPY -> new SubtreeCopies(plan).run();
             case BACKUP -> new BackupTimes(plan).run();
             case TAKEOVER -> new Takeover(plan).run();
+            case LARGE -> new LargeRun(plan).run();
+            case SESSIONS -> new ManySessions(plan).run();
             case DISKS -> new SteadyRun(plan.steady(), plan.progress()).runOnSlowDisks(plan.sides(), plan.rounds());
             case STEADY -> new SteadyRun(plan.steady(), plan.progress()).run(plan.sides(), plan.rounds());
         };

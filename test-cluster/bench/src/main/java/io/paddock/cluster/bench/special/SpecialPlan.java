@@ -1,6 +1,7 @@
 package io.paddock.cluster.bench.special;
 
 import io.paddock.cluster.bench.load.Span;
+import io.paddock.cluster.bench.servers.MemoryLimit;
 import io.paddock.cluster.bench.servers.OwnServers;
 import io.paddock.cluster.bench.steady.SteadyPlan;
 import java.io.PrintStream;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param progress the output for progress messages
  * @param home the installation whose shell is used
  * @param steady the settings of {@link Special#STEADY}
+ * @param large the further settings of {@link Special#LARGE}
  */
 public record SpecialPlan(
         List<OwnServers> sides,
@@ -29,7 +31,8 @@ public record SpecialPlan(
         Amounts amounts,
         PrintStream progress,
         Path home,
-        SteadyPlan steady) {
+        SteadyPlan steady,
+        Large large) {
     /** Copies the sides. */
     public SpecialPlan {
         sides = List.copyOf(sides);
@@ -45,4 +48,7 @@ public record SpecialPlan(
      */
     public record Amounts(
             Optional<Integer> servers, Optional<Integer> sessions, Optional<Integer> znodes, int valueBytes) {}
+
+    /** The steps of {@link Special#LARGE} in their order, and the limit of each server, if any. */
+    public record Large(List<LargeStep> steps, Optional<MemoryLimit> memory) {}
 }

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Opens connections to the servers, and owns the one thread on which all sessions run. Immutable. */
-final class Connector implements AutoCloseable {
+public final class Connector implements AutoCloseable {
     private static final int FRAME_BYTES_MAX = 1 << 20;
     private static final long RETRY_MS = 20;
     private static final long STOP_SECONDS = 10;
@@ -27,24 +27,39 @@ final class Connector implements AutoCloseable {
     private final Supplier<List<ChannelHandler>> encryption;
 
     /** {@code encryption} provides the first handlers of each connection: none for plain text. */
-    Connector(Supplier<List<ChannelHandler>> encryption) {
+    public Connector(Supplier<List<ChannelHandler>> encryption) {
         this.encryption = encryption;
     }
 
-    void execute(Runnable task) {
+    /** Runs a task on the thread of the sessions. */
+    public void execute(Runnable task) {
         thread.execute(task);
     }
 
     /** Runs an attempt to connect after a short pause, unless this connector is closed. */
-    @SuppressWarnings("FutureReturnValueIgnored") // The attempt reports to its own handler.
     void retry(Runnable attempt) {
+        retry(attempt, RETRY_MS);
+    }
+
+    /** Does the same after the given pause. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The attempt reports to its own handler.
+    public void retry(Runnable attempt, long pauseMs) {
         if (!thread.isShuttingDown()) {
-            thread.schedule(attempt, RETRY_MS, TimeUnit.MILLISECONDS);
+            thread.schedule(attempt, pauseMs, TimeUnit.MILLISECONDS);
         }
     }
 
     /** Connects. The handlers receive frames without their lengths. */
     ChannelFuture connect(InetSocketAddress server, ChannelHandler... handlers) {
+        return bootstrap(handlers).connect(server);
+    }
+
+    /** Does the same from another address of this machine. */
+    public ChannelFuture connectFrom(InetSocketAddress source, InetSocketAddress server, ChannelHandler... handlers) {
+        return bootstrap(handlers).connect(server, source);
+    }
+
+    private Bootstrap bootstrap(ChannelHandler... handlers) {
         ChannelInitializer<Channel> initializer = new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
@@ -54,11 +69,7 @@ final class Connector implements AutoCloseable {
                         .addLast(handlers);
             }
         };
-        return new Bootstrap()
-                .group(thread)
-                .channel(NioSocketChannel.class)
-                .handler(initializer)
-                .connect(server);
+        return new Bootstrap().group(thread).channel(NioSocketChannel.class).handler(initializer);
     }
 
     @Override

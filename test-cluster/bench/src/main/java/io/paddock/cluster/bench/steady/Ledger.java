@@ -20,6 +20,7 @@ final class Ledger {
     private final Map<String, Integer> failures = new TreeMap<>();
     private int pending;
     private int expired;
+    private long pauseNanosMax;
     private String lastConnectionError = "none";
 
     synchronized void submitted() {
@@ -44,6 +45,17 @@ final class Ledger {
     private synchronized void settle() {
         pending--;
         notifyAll();
+    }
+
+    synchronized void paused(long nanos) {
+        pauseNanosMax = Math.max(pauseNanosMax, nanos);
+    }
+
+    /** Returns the longest time that a session has waited for a reply since the previous call. */
+    synchronized double takeLongestPauseMs() {
+        double pauseMs = pauseNanosMax / NANOS_PER_MS;
+        pauseNanosMax = 0;
+        return pauseMs;
     }
 
     synchronized void sessionExpired() {

@@ -40,6 +40,9 @@ final class ScheduledSession {
     private final Queue<Call> waiting = new ArrayDeque<>();
     private Optional<Connection> open = Optional.empty();
     private Handshake identity = Handshake.forNewSession(TIMEOUT_MS);
+    /** The first request that was lost with a connection since the last reply. A pause counts from it. */
+    private Optional<Call> firstLost = Optional.empty();
+
     private int nextServer;
     private long lastZxid;
     private boolean isEnding;
@@ -144,6 +147,8 @@ final class ScheduledSession {
             lastZxid = Math.max(lastZxid, reader.int64());
             int error = reader.int32();
             Call call = inFlight.element();
+            ledger.paused(System.nanoTime() - firstLost.orElse(call).dueNanos());
+            firstLost = Optional.empty();
             if (error != 0) {
                 ledger.failed("error " + error);
             } else if (call.opCode() == OpCode.MULTI && reader.int32() == Call.NONE) {
@@ -175,6 +180,7 @@ final class ScheduledSession {
         public void channelInactive(ChannelHandlerContext context) {
             open = Optional.empty();
             ledger.connectionFailed(endReason);
+            firstLost = firstLost.or(() -> Optional.ofNullable(inFlight.peek()));
             inFlight.forEach(call -> ledger.failed(endReason));
             if (!isEnding) {
                 connector.retry(ScheduledSession.this::connect);

@@ -50,7 +50,7 @@ final class SteadyLoad implements AutoCloseable {
                 .toList();
     }
 
-    private void sync() throws InterruptedException {
+    void sync() throws InterruptedException {
         sendThrough(sessions, Call.sync(System.nanoTime()));
     }
 
@@ -117,6 +117,21 @@ final class SteadyLoad implements AutoCloseable {
         awaitReplies();
         sync();
         traffic.moveToLeaves();
+    }
+
+    /** Spreads later loads over the large tree, which somebody else has created. */
+    void moveToLeaves() {
+        traffic.moveToLeaves();
+    }
+
+    /** Ends the sessions of the load. */
+    void disconnect() throws InterruptedException {
+        sendThrough(sessions, Call.closeSession(System.nanoTime()));
+        sessions = List.of();
+    }
+
+    double takeLongestPauseMs() {
+        return ledger.takeLongestPauseMs();
     }
 
     /** Sends the load from another thread for as long as the activity takes. */

@@ -18,6 +18,16 @@ public record SteadyPlan(
     /** The largest value with which a multi of the phase fill stays below the default {@code jute.maxbuffer}. */
     public static final int VALUE_BYTES_MAX = 8 << 10;
 
+    /** Returns the number of parents. Leaves whose numbers differ by a multiple of it are siblings. */
+    public int parents() {
+        return Math.min(Traffic.PARENTS_MAX, znodes);
+    }
+
+    /** Returns the path of a znode of the large tree. */
+    public String leaf(int number) {
+        return Traffic.leaf(number, parents());
+    }
+
     Duration idle() {
         return phase.multipliedBy(3).dividedBy(4);
     }

@@ -11,7 +11,7 @@ final class Traffic {
     static final int PER_SECOND = 400;
 
     private static final int STEPS_PER_WRITE = 5;
-    private static final int PARENTS_MAX = 1000;
+    static final int PARENTS_MAX = 1000;
     private static final int BATCH_ZNODES = 100;
     private static final int FILL_PER_SECOND = 5000;
     private static final int STEPS_PER_BATCH = PER_SECOND * BATCH_ZNODES / FILL_PER_SECOND;
@@ -80,6 +80,10 @@ final class Traffic {
     }
 
     private String leaf(int number) {
+        return leaf(number, parents);
+    }
+
+    static String leaf(int number, int parents) {
         return parent(number % parents) + "/leaf-" + number;
     }
 
