@@ -5,6 +5,7 @@ import io.paddock.raft.append.WaitingReads;
 import io.paddock.raft.election.AdapterEvents;
 import io.paddock.raft.election.CatchUp;
 import io.paddock.raft.election.LeaderChanges;
+import io.paddock.raft.election.LeaderFailureDetector;
 import io.paddock.raft.election.ProgressWatch;
 import io.paddock.raft.election.RoleMonitor;
 import io.paddock.raft.ratis.CutTail;
@@ -433,7 +434,11 @@ public final class RaftNode implements AutoCloseable {
 
     /** Elections that other servers wanted to begin early, and that this one refused. */
     int promptElectionsRefused() {
-        return run.lostLeader().refusals();
+        return lostLeader().refusals();
+    }
+
+    LeaderFailureDetector lostLeader() {
+        return run.lostLeader();
     }
 
     /** How replication stands; {@link RaftStatus#NONE} before {@link #start}. */

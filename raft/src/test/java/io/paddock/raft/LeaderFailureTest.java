@@ -149,4 +149,38 @@ class LeaderFailureTest {
             assertThat(leader.write("x")).isEqualTo(SubmitOutcome.APPLIED);
         }
     }
+
+    @Test
+    void aStopDoesNotInterruptTheThreadThatIsAboutToWriteItsVote() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL, SILENT).start()) {
+            TestNode leader = ensemble.leader();
+            ensemble.awaitEverywhere(RaftNodeTest.writeMany(leader, "x", 1));
+            List<RaftNode> followers = ensemble.running().stream()
+                    .filter(node -> node.id() != leader.id())
+                    .map(TestNode::raft)
+                    .toList();
+            Object first = followers.get(0).division();
+            Object second = followers.get(1).division();
+
+            synchronized (first) {
+                synchronized (second) {
+                    leader.stop();
+                    Wait.until(
+                            "a follower to stand for election",
+                            () -> !blockedCandidates().isEmpty());
+                    followers.forEach(follower -> follower.lostLeader().close());
+
+                    assertThat(blockedCandidates()).isNotEmpty().noneMatch(Thread::isInterrupted);
+                }
+            }
+        }
+    }
+
+    private static List<Thread> blockedCandidates() {
+        return Thread.getAllStackTraces().entrySet().stream()
+                .filter(thread -> thread.getValue().length > 0
+                        && thread.getValue()[0].getMethodName().equals("campaign"))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
 }

@@ -396,9 +396,10 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
+    /** Running tasks end by their timeouts. An interrupt would close the file to which one of them writes its vote. */
     @Override
     public void close() {
         isClosed = true;
-        threads.shutdownNow();
+        threads.shutdown();
     }
 }
