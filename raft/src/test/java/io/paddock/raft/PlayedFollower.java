@@ -63,7 +63,13 @@ final class PlayedFollower {
         switch (question.kind()) {
             case VOTE -> question.vote(true);
             case APPEND -> append(question);
-            case START_ELECTION, SNAPSHOT_NOTICE, FAILED, LEADER_LOST, APPENDED_WITHOUT_CLIENTS, READ_INDEX -> {}
+            case START_ELECTION,
+                    SNAPSHOT_NOTICE,
+                    FAILED,
+                    LEADER_LOST,
+                    APPENDED_WITHOUT_CLIENTS,
+                    READ_INDEX,
+                    COMMIT -> {}
         }
     }
 

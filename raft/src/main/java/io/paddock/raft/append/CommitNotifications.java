@@ -1,9 +1,11 @@
 package io.paddock.raft.append;
 
 import io.paddock.raft.ReplicatedState;
+import io.paddock.raft.transport.CommitNotice;
 import io.paddock.raft.transport.LeaderNote;
 import io.paddock.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import io.paddock.ratis.server.leader.FollowerInfo;
+import java.util.Optional;
 
 /**
  * Tracks which commits a follower knows of. Once {@link ReplicatedState#commitsEarly} holds, these are the entries that
@@ -28,6 +30,9 @@ final class CommitNotifications {
     private final FollowerInfo follower;
     private long notified = -1;
     private long notifiedCommit = -1;
+
+    /** The term in which the follower has accepted entries since the last failure, or -1. */
+    private long acceptedTerm = -1;
 
     CommitNotifications(ReplicatedState state, EarlyCommit early, FollowerInfo follower) {
         this.state = state;
@@ -87,6 +92,20 @@ final class CommitNotifications {
         notifiedCommit = newestCommit();
     }
 
+    /** Returns the notification as a {@link CommitNotice}, if the follower knows already where the logs match. */
+    Optional<CommitNotice> shortNotice(int leader) {
+        CommitNotice notice =
+                new CommitNotice(leader, acceptedTerm, early.log().getLastCommittedIndex(), committable());
+        // After the indices, which may be those of the next leader otherwise.
+        boolean isSameTerm = early.leader().getInfo().getCurrentTerm() == acceptedTerm;
+        return isSameTerm && state.appliesBeforeFlush() ? Optional.of(notice) : Optional.empty();
+    }
+
+    /** Called when the follower has acknowledged entries of the leader of this term. */
+    void accepted(long term) {
+        acceptedTerm = term;
+    }
+
     /** Called when entries are sent. */
     void carried(AppendEntriesRequestProto request) {
         if (state.commitsEarly()) {
@@ -97,6 +116,7 @@ final class CommitNotifications {
 
     /** Called when notifications may have been lost. */
     void forget() {
+        acceptedTerm = -1;
         notified = -1;
         notifiedCommit = -1;
     }

@@ -6,6 +6,7 @@ import io.paddock.raft.ReplicatedState;
 import io.paddock.raft.WritePath;
 import io.paddock.raft.append.RequestWindow.Sent;
 import io.paddock.raft.ratis.RatisTypes;
+import io.paddock.raft.transport.CommitNotice;
 import io.paddock.raft.transport.FollowerNote;
 import io.paddock.raft.transport.Frame;
 import io.paddock.raft.transport.LeaderNote;
@@ -24,6 +25,7 @@ import io.paddock.ratis.server.leader.LogAppenderBase;
 import io.paddock.ratis.server.protocol.TermIndex;
 import io.paddock.ratis.server.raftlog.RaftLog;
 import io.paddock.ratis.server.raftlog.RaftLogIOException;
+import io.paddock.ratis.server.raftlog.segmented.LastEntry;
 import io.paddock.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import io.paddock.ratis.util.LifeCycle;
 import java.io.IOException;
@@ -176,18 +178,28 @@ public final class PipelinedLogAppender extends LogAppenderBase
         int failed = failures.get();
         if (failed > 1) {
             // New entries do not end this pause: a follower that is down or installs a snapshot cannot take them.
-            TimeUnit.MILLISECONDS.sleep(Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * failed));
+            TimeUnit.MILLISECONDS.sleep(
+                    Math.min(link.isRefused() ? PeerLink.REFUSED_PAUSE_MS : PAUSE_MS_MAX, PAUSE_MS_MIN * failed));
         }
         try {
+            connect();
             TermIndex available = shouldNotifyToInstallSnapshot();
             if (available != null) {
                 return offerSnapshot(available);
             }
-            link.connect();
             return sendAll();
         } catch (IOException unreachable) {
             failed("cannot send entries to", unreachable);
             return PAUSE_MS_MIN;
+        }
+    }
+
+    private void connect() throws IOException {
+        boolean wasDown = link.isRefused();
+        link.connect();
+        if (wasDown) {
+            // A restarted follower often rejects the first request. The next one must not wait for long.
+            failures.set(1);
         }
     }
 
@@ -224,6 +236,10 @@ public final class PipelinedLogAppender extends LogAppenderBase
     /** The leader stands in for a follower only while its own disk keeps up. */
     private boolean isBatched() {
         return !hasClients && log.getFlushIndex() >= log.getLastCommittedIndex() && mayWait.test(quorum());
+    }
+
+    private long nextIndex() {
+        return LastEntry.nextIndexOfLeader(log);
     }
 
     private Quorum quorum() {
@@ -288,7 +304,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
         synchronized (window) {
             return window.hasEntries()
                     && window.hasAnswered()
-                    && getFollower().getNextIndex() == getRaftLog().getNextIndex()
+                    && getFollower().getNextIndex() == nextIndex()
                     && getHeartbeatWaitTimeMs() > 0
                     && !isNotificationDue();
         }
@@ -307,7 +323,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
             return false;
         }
         long next = getFollower().getNextIndex();
-        long more = getRaftLog().getNextIndex() - next;
+        long more = nextIndex() - next;
         if (more > 1 || (more == 1 && !isShort(next))) {
             return false;
         }
@@ -359,7 +375,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
 
     /** A connection begins with a heartbeat, without which the follower sends no receipts for a large request. */
     private boolean isProbeDue() {
-        if (getFollower().getNextIndex() >= log.getNextIndex()) {
+        if (getFollower().getNextIndex() >= nextIndex()) {
             return false;
         }
         synchronized (window) {
@@ -394,7 +410,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
 
     /** Returns a request with entries, or a heartbeat if one is due, or null. */
     private AppendEntriesRequestProto next() throws RaftLogIOException {
-        if (window.hasRoom()) {
+        if (window.hasRoom() && getFollower().getNextIndex() < nextIndex()) {
             return request(false);
         }
         return getHeartbeatWaitTimeMs() <= 0 ? request(true) : null;
@@ -404,7 +420,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
     private AppendEntriesRequestProto request(boolean isEmpty) throws RaftLogIOException {
         // Before the request, which fails if the term has ended meanwhile.
         long committable = notifications.committable();
-        long last = log.getNextIndex() - 1;
+        long last = nextIndex() - 1;
         AppendEntriesRequestProto request = newAppendEntriesRequest(callId.getAndIncrement(), isEmpty);
         if (request == null) {
             return null;
@@ -434,7 +450,8 @@ public final class PipelinedLogAppender extends LogAppenderBase
     /** Sends a commit notification if one is due and no entry will carry it. */
     @GuardedBy("turn")
     private Sending sendCommit(long holdMs) throws IOException {
-        AppendEntriesRequestProto notification;
+        Optional<CommitNotice> notice;
+        AppendEntriesRequestProto request;
         synchronized (window) {
             if (!isNotificationDue()) {
                 return Sending.NOTHING;
@@ -443,10 +460,15 @@ public final class PipelinedLogAppender extends LogAppenderBase
                 return nextLookNanos - held.endNanos() <= 0 ? Sending.NOTHING : Sending.LEFT;
             }
             notifications.sending();
-            notification = request(true);
+            notice = notifications.shortNotice(leaderId);
+            request = notice.isPresent() ? null : request(true);
         }
-        getFollower().updateLastRpcSendTime(true);
-        link.sendOneWay(Frame.Kind.APPEND, notification);
+        if (request == null) {
+            link.notifyOf(notice.orElseThrow());
+        } else {
+            getFollower().updateLastRpcSendTime(true);
+            link.sendOneWay(Frame.Kind.APPEND, request);
+        }
         return Sending.SENT;
     }
 
@@ -470,7 +492,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
                 if (!request.hasEntries() && reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS) {
                     reports.readRounds().confirmed(id, term, round);
                 }
-                answered(request, reply);
+                answered(request, term, reply);
             } catch (InvalidProtocolBufferException malformed) {
                 lost(malformed);
             }
@@ -485,12 +507,17 @@ public final class PipelinedLogAppender extends LogAppenderBase
         }
     }
 
-    private void answered(Sent request, AppendEntriesReplyProto reply) {
+    private void answered(Sent request, long term, AppendEntriesReplyProto reply) {
         boolean isFirst;
         boolean isNewMismatch;
         synchronized (window) {
             isNewMismatch =
                     reply.getResult() == AppendEntriesReplyProto.AppendResult.INCONSISTENCY && window.contains(request);
+            if (reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS
+                    && request.hasEntries()
+                    && window.contains(request)) {
+                notifications.accepted(term);
+            }
             isFirst = window.answered(request);
         }
         FollowerInfo follower = getFollower();
@@ -548,7 +575,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
     /** Whether something waited for this reply. Ratis notifies the appender of new entries and new commits. */
     private boolean hasMore() {
         synchronized (window) {
-            return getFollower().getNextIndex() < getRaftLog().getNextIndex() || isNotificationDue();
+            return getFollower().getNextIndex() < nextIndex() || isNotificationDue();
         }
     }
 

@@ -17,6 +17,11 @@ final class ClusterIdField {
 
     private ClusterIdField() {}
 
+    /** Returns no bytes for a negative ID. */
+    static byte[] ifAny(long clusterId) {
+        return clusterId < 0 ? Frame.NO_BODY : of(clusterId);
+    }
+
     static byte[] of(long clusterId) {
         return ByteBuffer.allocate(BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)

@@ -106,6 +106,18 @@ public final class Following {
         commitWhatIsDue();
     }
 
+    /** Ignores a notice unless the newest requests are of its term. */
+    void notified(CommitNotice notice) {
+        synchronized (this) {
+            if (notice.term() != term) {
+                return;
+            }
+            leaderCommit = Math.max(leaderCommit, notice.commit());
+            committable = Math.max(committable, notice.committable());
+        }
+        commitWhatIsDue();
+    }
+
     private void commitWhatIsDue() {
         long due;
         synchronized (this) {

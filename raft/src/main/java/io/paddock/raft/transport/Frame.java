@@ -61,7 +61,9 @@ public final class Frame {
         /** The reply to APPEND of a server without clients, which does not need commit notifications at once. */
         APPENDED_WITHOUT_CLIENTS(7),
         /** A follower's question for a {@link ReadIndex}, or its leader's answer. Both have the number 0. */
-        READ_INDEX(8);
+        READ_INDEX(8),
+        /** A {@link CommitNotice}, with the number 0. */
+        COMMIT(9);
 
         private static final Kind[] ALL = values();
         private final int code;

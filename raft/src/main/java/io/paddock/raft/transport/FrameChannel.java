@@ -29,6 +29,9 @@ final class FrameChannel implements Closeable {
     private static final int CHECKSUM_BODY_BYTES = 2 * Integer.BYTES;
 
     private static final int BUFFER_BYTES = 64 * 1024;
+
+    /** Up to this size, a copy costs less than encoding a message a second time for its checksum. */
+    private static final int COPIED_BYTES_MAX = 8 * 1024;
     /** The first byte of TLS. A frame that starts with it would have more than 350 MiB. */
     private static final int TLS_HANDSHAKE = 22;
 
@@ -86,13 +89,16 @@ final class FrameChannel implements Closeable {
 
     /** Sends a request with the cluster ID of this server, unless that is negative. */
     void send(Frame.Kind kind, long callId, long clusterId, MessageLite message) throws IOException {
-        byte[] field = clusterId < 0 ? new byte[0] : ClusterIdField.of(clusterId);
+        byte[] field = ClusterIdField.ifAny(clusterId);
+        int length = message.getSerializedSize();
+        if (length <= COPIED_BYTES_MAX) {
+            byte[] body = Arrays.copyOf(field, field.length + length);
+            message.writeTo(CodedOutputStream.newInstance(body, field.length, length));
+            send(kind, callId, body);
+            return;
+        }
         synchronized (sending) {
-            begin(
-                    kind,
-                    callId,
-                    field.length + message.getSerializedSize(),
-                    sent.of(kind.code(), callId, field, message));
+            begin(kind, callId, field.length + length, sent.of(kind.code(), callId, field, message));
             out.writeRawBytes(field);
             message.writeTo(out);
             out.flush();

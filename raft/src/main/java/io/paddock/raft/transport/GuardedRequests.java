@@ -16,14 +16,21 @@ record GuardedRequests(PeerGuard guard) {
 
     AppendEntriesRequestProto append(Frame frame) throws IOException {
         AppendEntriesRequestProto request = decode(AppendEntriesRequestProto.parser(), frame);
-        checkLeader(request.getServerRequest());
+        checkLeader(sender(request.getServerRequest()));
         checkClusterId(frame);
         return request;
     }
 
+    CommitNotice commit(Frame frame) throws IOException {
+        CommitNotice notice = CommitNotice.decode(frame.body());
+        checkLeader(notice.leader());
+        checkClusterId(frame);
+        return notice;
+    }
+
     InstallSnapshotRequestProto offer(Frame frame) throws IOException {
         InstallSnapshotRequestProto request = decode(InstallSnapshotRequestProto.parser(), frame);
-        checkLeader(request.getServerRequest());
+        checkLeader(sender(request.getServerRequest()));
         checkClusterId(frame);
         return request;
     }
@@ -52,8 +59,8 @@ record GuardedRequests(PeerGuard guard) {
         return request;
     }
 
-    private void checkLeader(RaftRpcRequestProto request) throws IOException {
-        if (!guard.mayFollow(sender(request))) {
+    private void checkLeader(int sender) throws IOException {
+        if (!guard.mayFollow(sender)) {
             throw new IOException("this server does not follow that leader yet");
         }
     }

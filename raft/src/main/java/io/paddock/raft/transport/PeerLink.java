@@ -5,6 +5,7 @@ import io.paddock.raft.PeerGuard;
 import io.paddock.ratis.thirdparty.com.google.protobuf.MessageLite;
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerLink implements Closeable {
 
+    /** The longest pause while the port is closed. Such an attempt costs little, and a restarted server waits for it. */
+    public static final long REFUSED_PAUSE_MS = 50;
+
     private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
     private static final int LOOKS_PER_TIMEOUT = 2;
     private static final int CONNECT_MS = 1_000;
@@ -49,6 +53,7 @@ public final class PeerLink implements Closeable {
 
     private volatile Connection current;
     private volatile boolean isClosed;
+    private volatile boolean isRefused;
     private volatile LongSupplier clusterId = PeerGuard.OPEN::clusterId;
     private volatile Consumer<Optional<Receipt>> receiptListener = receipt -> {};
     private volatile Consumer<ReadIndex.Question> readListener = question -> {};
@@ -94,6 +99,11 @@ public final class PeerLink implements Closeable {
         }
     }
 
+    /** Returns whether the last attempt to connect found the port closed. */
+    public boolean isRefused() {
+        return isRefused;
+    }
+
     /** From now on, each request carries this cluster ID. Returns this link. */
     PeerLink sending(LongSupplier ownClusterId) {
         clusterId = ownClusterId;
@@ -112,9 +122,18 @@ public final class PeerLink implements Closeable {
 
     /** Answers such a question over the current connection. The answer may be lost. */
     public void answer(ReadIndex answer) throws IOException {
+        sendEncoded(Frame.Kind.READ_INDEX, answer.encode());
+    }
+
+    /** Sends a notice over the current connection. It may be lost. */
+    public void notifyOf(CommitNotice notice) throws IOException {
+        sendEncoded(Frame.Kind.COMMIT, notice.encode(clusterId.getAsLong()));
+    }
+
+    private void sendEncoded(Frame.Kind kind, byte[] body) throws IOException {
         Connection connection = connected();
         try {
-            connection.channel.send(Frame.Kind.READ_INDEX, Frame.NO_ANSWER, answer.encode());
+            connection.channel.send(kind, Frame.NO_ANSWER, body);
         } catch (IOException broken) {
             connection.end(broken);
             throw broken;
@@ -210,9 +229,11 @@ public final class PeerLink implements Closeable {
         try {
             connection = new Connection(sockets.connect(address, CONNECT_MS));
             pauseMs = PAUSE_MS_MIN;
+            isRefused = false;
         } catch (IOException unreachable) {
+            isRefused = unreachable instanceof ConnectException;
             notBeforeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(pauseMs);
-            pauseMs = Math.min(PAUSE_MS_MAX, pauseMs * 2);
+            pauseMs = Math.min(isRefused ? REFUSED_PAUSE_MS : PAUSE_MS_MAX, pauseMs * 2);
             throw new IOException(
                     name + " at " + address + " cannot be reached: " + unreachable.getMessage(), unreachable);
         }

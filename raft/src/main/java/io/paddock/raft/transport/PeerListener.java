@@ -227,6 +227,7 @@ final class PeerListener implements Closeable {
         try {
             switch (frame.kind()) {
                 case APPEND -> append(channel, frame, receipts);
+                case COMMIT -> handlers.following().notified(requests.commit(frame));
                 case VOTE -> answer(channel, frame, handlers.votes().answer(requests.vote(frame)));
                 case START_ELECTION -> answer(channel, frame, server.startLeaderElection(requests.transfer(frame)));
                 case SNAPSHOT_NOTICE -> answer(channel, frame, handlers.offers().answer(requests.offer(frame)));

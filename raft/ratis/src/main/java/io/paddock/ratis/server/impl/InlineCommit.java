@@ -1,7 +1,5 @@
 package io.paddock.ratis.server.impl;
 
-import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
-import io.paddock.ratis.server.RaftConfiguration;
 import io.paddock.ratis.server.RaftServer;
 import io.paddock.ratis.server.leader.FollowerInfo;
 import io.paddock.ratis.server.leader.LeaderState;
@@ -53,10 +51,9 @@ public final class InlineCommit {
         if (leader == null) {
             return;
         }
-        RaftConfiguration members = server.getRaftConf();
-        boolean isStable = members.getPreviousPeers(RaftPeerRole.FOLLOWER).isEmpty();
-        boolean isOnlyVoter =
-                isStable && members.getCurrentPeers(RaftPeerRole.FOLLOWER).size() == 1;
+        RaftConfigurationImpl members = server.getRaftConf();
+        boolean isStable = members.isStable();
+        boolean isOnlyVoter = isStable && members.getConf().size() == 1;
         boolean isDone = isOnlyVoter ? hasWrittenAll(leader.raftLog) && commit(leader) : isStable && !mayDecide(leader);
         if (!isDone) {
             leader.submitUpdateCommitEvent();
@@ -68,6 +65,11 @@ public final class InlineCommit {
         }
     }
 
+    /** Ratis would also find the quorum of commit indices for its watch requests, which Paddock never makes. */
+    static void commitIndexChanged(LeaderStateImpl leader) {
+        leader.notifySenders();
+    }
+
     private static boolean hasWrittenAll(RaftLog log) {
         return log instanceof SegmentedRaftLog files && files.fileLogWorker.queue.isEmpty();
     }
@@ -75,9 +77,12 @@ public final class InlineCommit {
     /** False if the leader needs a follower and none is beyond the commit index: its next answer also considers the leader's flushed entries. */
     private static boolean mayDecide(LeaderStateImpl leader) {
         long committed = leader.raftLog.getLastCommittedIndex();
-        return GroupQuorums.outweighsOthers(leader.server.getRaftConf(), leader.server.getId())
-                || leader.getLogAppenders()
-                        .anyMatch(appender -> appender.getFollower().getMatchIndex() > committed);
+        for (LogAppender appender : leader.senders) {
+            if (appender.getFollower().getMatchIndex() > committed) {
+                return true;
+            }
+        }
+        return GroupQuorums.outweighsOthers(leader.server.getRaftConf(), leader.server.getId());
     }
 
     /** Commits as far as possible. Does nothing and returns false if the entries may include a change of members. Waits for the server's lock. */
