@@ -77,10 +77,17 @@ server_class_path() {
 
 # Two optional steps after the build halve the time of each start.
 
-# Whether the steps were tried since the last build, or are impossible here.
+# Whether the steps were tried since the last build and the last change of Java, or are impossible here.
 is_start_prepared() {
   local archive=$PADDOCK_TARGET/server.jsa
-  { [ "$archive" -nt "$PADDOCK_SERVER_JAR" ] && [ "$archive" -nt "$PADDOCK_TARGET/lib" ]; } || [ ! -w "$PADDOCK_TARGET" ]
+  [ -w "$PADDOCK_TARGET" ] || return 0
+  [ "$archive" -nt "$PADDOCK_SERVER_JAR" ] && [ "$archive" -nt "$PADDOCK_TARGET/lib" ] && is_archived_by_this_java
+}
+
+is_archived_by_this_java() {
+  local stamp=$PADDOCK_TARGET/server.jvm
+  [ -n "${JAVA_UPDATE:-}" ] || find_java
+  [ -r "$stamp" ] && [ "$(<"$stamp")" = "$JAVA_UPDATE" ]
 }
 
 prepare_start() {
@@ -109,16 +116,25 @@ unpack_libraries() {
 
 # Java archives the classes that a program has loaded when it exits. This one runs a small ensemble.
 archive_classes() {
-  local archive=$PADDOCK_TARGET/server.jsa work plan
+  local archive=$PADDOCK_TARGET/server.jsa cache=$PADDOCK_TARGET/server.aot work plan
   # This server runs next to others, so it takes no ports, files or large heap. The real start reports an invalid variable.
   plan=$(PADDOCK_NEXT_TO_ZOOKEEPER=yes JMXDISABLE=true SERVER_JVMFLAGS='' JVMFLAGS='' launcher jvm 2>/dev/null) || return 0
   eval "$plan"
   work=$(mktemp -d) || return 0
   # Java writes no archive while it uses another one.
-  rm -f "$archive"
+  rm -f "$archive" "$cache"
   planned_command "$PADDOCK_ROOT/conf/log4j2-daemon.properties" "$work" "$work"
   env PADDOCK_ROOT="$PADDOCK_ROOT" "${SERVER_COMMAND[@]}" -XX:TieredStopAtLevel=1 "-XX:ArchiveClassesAtExit=$archive.$$" \
     io.paddock.server.ClassLoadingMain "$work/data" </dev/null >/dev/null 2>&1 || true
+  # The AOT cache adds linked classes and profiles of methods. Short programs and servers with agents use the archive.
+  if [ -n "${JVM_TAKES_AOT_CACHE:-}" ]; then
+    # The machine code of adapters would fit only this processor.
+    env PADDOCK_ROOT="$PADDOCK_ROOT" "${SERVER_COMMAND[@]}" "-XX:AOTCacheOutput=$cache.$$" \
+      -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
+      io.paddock.server.ClassLoadingMain "$work/trained" --profile </dev/null >/dev/null 2>&1 && mv -f "$cache.$$" "$cache"
+    rm -f "$cache.$$" "$cache.$$.config"
+  fi
+  printf '%s\n' "$JAVA_UPDATE" >"$PADDOCK_TARGET/server.jvm"
   # An empty file marks a failed attempt.
   if [ -f "$archive.$$" ]; then touch "$archive.$$"; else : >"$archive.$$"; fi
   mv -f "$archive.$$" "$archive"

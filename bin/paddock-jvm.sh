@@ -38,7 +38,9 @@ server_command() {
 planned_command() {
   local archive=$PADDOCK_TARGET/server.jsa
   SERVER_COMMAND=("$JAVA" ${JVM_DEFAULTS[@]+"${JVM_DEFAULTS[@]}"})
-  if [ -s "$archive" ]; then
+  if [ -n "${JVM_TAKES_AOT_CACHE:-}" ] && [ "$PADDOCK_TARGET/server.aot" -nt "$PADDOCK_SERVER_JAR" ] && is_archived_by_this_java; then
+    SERVER_COMMAND+=("-XX:AOTCache=$PADDOCK_TARGET/server.aot" '-Xlog:aot*=off')
+  elif [ -s "$archive" ]; then
     SERVER_COMMAND+=(-Xshare:auto "-XX:SharedArchiveFile=$archive" -Xlog:cds=off -Xlog:cds+dynamic=off)
   fi
   if [ -d "$(library_directory)" ]; then SERVER_COMMAND+=("-Djava.library.path=$(library_directory)"); fi

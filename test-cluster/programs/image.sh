@@ -25,7 +25,7 @@ if [ "$(cat "$folder/base" 2>/dev/null)" != "$base" ]; then
   # As in the slim image: no manuals, translations or downloaded packages, and no fsync.
   printf '%s\n' force-unsafe-io 'path-exclude /usr/share/doc/*' 'path-exclude /usr/share/man/*' 'path-exclude /usr/share/locale/*' \
     >"$folder/root/etc/dpkg/dpkg.cfg.d/slim"
-  step debootstrap --variant=minbase bookworm "$folder/root"
+  step debootstrap --variant=minbase trixie "$folder/root"
   printf '%s\n' 'APT::Keep-Downloaded-Packages "false";' 'Dir::Cache::pkgcache "";' 'Dir::Cache::srcpkgcache "";' \
     'Acquire::Languages "none";' >"$folder/root/etc/apt/apt.conf.d/slim"
   rm -rf "$folder"/root/var/{cache/apt,lib/apt/lists}/* "$folder"/root/usr/share/{doc,man,locale}/*

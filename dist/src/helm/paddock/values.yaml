@@ -63,7 +63,7 @@ tls:
   clientAuth: need
   # Keeps port 2181 open next to it.
   plainClientPort: false
-  # Servers use the certificate with each other too. Changing this needs a stop of all servers.
+  # Servers use the certificate with each other too. docs/operate/kubernetes.md has the steps to change this without a stop.
   betweenServers: true
 
 operators:

@@ -5,6 +5,7 @@ import io.paddock.server.launch.LaunchMain;
 import io.paddock.server.request.wire.RequestWarmUp;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -13,11 +14,13 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * {@code ClassLoadingMain FOLDER} uses the classes of the launcher, a leader and a follower, so that Java can archive them
- * when it exits. Each missing class would delay every start, or the first clients.
+ * when it exits. Each missing class would delay every start, or the first clients. With {@code --profile} after the
+ * folder, it repeats ordinary requests until Java has profiled their methods.
  */
 public final class ClassLoadingMain {
 
     private static final int SERVERS = 2;
+    private static final Duration PROFILE_TIME = Duration.ofSeconds(3);
     private static final long TIMEOUT_MS = 60_000;
 
     private ClassLoadingMain() {}
@@ -31,10 +34,12 @@ public final class ClassLoadingMain {
         FutureTask<Optional<IOException>> trial = new FutureTask<>(() -> {
             Main.prepareProcess();
             return EnsembleWarmUp.run(
-                    Path.of(arguments[0]),
-                    SERVERS,
-                    config -> StandaloneWarmUp.serving(config, fatal),
-                    RequestWarmUp::run);
+                    Path.of(arguments[0]), SERVERS, config -> StandaloneWarmUp.serving(config, fatal), port -> {
+                        RequestWarmUp.run(port);
+                        if (arguments.length > 1) {
+                            RequestWarmUp.repeat(port, PROFILE_TIME);
+                        }
+                    });
         });
         new Thread(trial, "trial").start();
         try {

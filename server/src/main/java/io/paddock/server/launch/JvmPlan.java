@@ -11,13 +11,20 @@ import java.util.Map;
  * @param given the operator's options, which follow and override them
  * @param reports properties from which the server logs the options that are left out
  * @param variables new values for the variables that Java reads by itself
+ * @param takesAotCache whether this Java can use Paddock's AOT cache with these options
  */
 record JvmPlan(
-        String heap, List<String> defaults, List<String> given, List<String> reports, Map<String, String> variables) {
+        String heap,
+        List<String> defaults,
+        List<String> given,
+        List<String> reports,
+        Map<String, String> variables,
+        boolean takesAotCache) {
 
     Assignments assignments() {
         return new Assignments()
                 .set("HEAP", heap)
+                .set("JVM_TAKES_AOT_CACHE", takesAotCache ? "yes" : "")
                 .array("JVM_DEFAULTS", defaults)
                 .array("JVM_GIVEN", given)
                 .array("JVM_REPORTS", reports)

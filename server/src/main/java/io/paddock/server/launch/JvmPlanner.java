@@ -55,6 +55,13 @@ final class JvmPlanner {
                     .negate())
             .or(matching("-Djava\\.(endorsed|ext)\\.dirs=.*"));
 
+    private static final int AOT_RELEASE = 25;
+
+    /** Java refuses the cache next to options for archives. It would use no archive at all with other modules or pointers. */
+    private static final Predicate<String> EXCLUDES_AOT_CACHE =
+            matching("-Xshare.*|-XX:.*(Shared|Archive|AOT|UseZGC|Compressed|CompactObject|FlightRecord).*|-XX:Flags=.*"
+                    + "|-javaagent.*|-agent.*|-Xrun.*|-Xbootclasspath.*|--.*|-Dcom\\.sun\\.management.*");
+
     private static final Pattern LOG_FILE = Pattern.compile("-Xloggc:(.*)|-Xlog:[^:]*:(?:file=)?([^:]*).*");
 
     private final Environment environment;
@@ -284,7 +291,10 @@ final class JvmPlanner {
                 .filter(report -> !report.getValue().isEmpty())
                 .map(report -> "-D" + Launcher.PREFIX + report.getKey() + "=" + report.getValue())
                 .toList();
-        return new JvmPlan(heap, defaults, given, reports, implicit);
+        boolean takesAotCache = host.javaRelease() >= AOT_RELEASE
+                && Stream.concat(fromFile.stream(), withImplicit(given).stream())
+                        .noneMatch(EXCLUDES_AOT_CACHE);
+        return new JvmPlan(heap, defaults, given, reports, implicit, takesAotCache);
     }
 
     /** Answers for the user that the server will run as. */

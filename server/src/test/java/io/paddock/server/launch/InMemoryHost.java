@@ -29,6 +29,7 @@ final class InMemoryHost implements Host {
     private final Map<Path, String> files = new TreeMap<>();
     private final Map<String, String> variables = new TreeMap<>(Map.of("PADDOCK_ROOT", "/paddock"));
     private final Set<Path> readOnly = new HashSet<>();
+    private int javaRelease = 17;
     private int cpuCount = 8;
     private long memoryBytes = Long.MAX_VALUE;
     private boolean isLinux = true;
@@ -65,6 +66,11 @@ final class InMemoryHost implements Host {
 
     InMemoryHost readOnly(String path) {
         readOnly.add(Path.of(path));
+        return this;
+    }
+
+    InMemoryHost withJava(int release) {
+        javaRelease = release;
         return this;
     }
 
@@ -151,7 +157,7 @@ final class InMemoryHost implements Host {
 
     @Override
     public int javaRelease() {
-        return 17;
+        return javaRelease;
     }
 
     @Override

@@ -154,4 +154,20 @@ final class JvmPlannerTest {
         assertThat(host.with("JMXPORT=9010 JMXLOCALONLY=true").jvmPlan().given())
                 .contains("-Dcom.sun.management.jmxremote.host=127.0.0.1");
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "25, JVMFLAGS=-Xmx2g~-Dkept=yes, true",
+        "24, JVMFLAGS=-Xmx2g, false",
+        "25, JMXPORT=9010, false",
+        "25, JAVA_TOOL_OPTIONS=-Xshare:off, false",
+        "25, JVMFLAGS=@options, false",
+        "25, JVMFLAGS=-javaagent:a.jar, false"
+    })
+    void theAotCacheIsUsedWhereJavaAcceptsIt(int release, String variable, boolean isUsed) throws Exception {
+        host.file("/data/options", "-XX:SharedArchiveFile=own.jsa");
+
+        assertThat(host.withJava(release).with(variable).jvmPlan().takesAotCache())
+                .isEqualTo(isUsed);
+    }
 }

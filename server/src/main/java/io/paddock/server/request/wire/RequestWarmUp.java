@@ -1,5 +1,6 @@
 package io.paddock.server.request.wire;
 
+import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.jute.BinaryOutputArchive;
@@ -75,6 +77,21 @@ public final class RequestWarmUp {
         }
     }
 
+    /** Sends the most common requests for some time. */
+    public static void repeat(int port, Duration time) throws IOException {
+        long beginNanos = System.nanoTime();
+        try (Client client = new Client(port, NO_SESSION)) {
+            while (System.nanoTime() - beginNanos < time.toNanos()) {
+                client.ask(OpCode.CREATE, new CreateRequest(PARENT, DATA, OPEN, PERSISTENT));
+                client.ask(OpCode.GET_DATA, new GetDataRequest(PARENT, true));
+                client.ask(OpCode.SET_DATA, new SetDataRequest(PARENT, DATA, ANY_VERSION));
+                client.ask(OpCode.GET_DATA, new GetDataRequest(PARENT, false));
+                client.ask(OpCode.DELETE, new DeleteRequest(PARENT, ANY_VERSION));
+            }
+            client.ask(OpCode.CLOSE_SESSION);
+        }
+    }
+
     /** A session. It waits for the reply to each request before it sends the next one. */
     private static final class Client implements AutoCloseable {
         private final Socket socket;
@@ -88,7 +105,7 @@ public final class RequestWarmUp {
             socket = new Socket(InetAddress.getLoopbackAddress(), port);
             socket.setSoTimeout(TIMEOUT_MS);
             in = new DataInputStream(socket.getInputStream());
-            out = new DataOutputStream(socket.getOutputStream());
+            out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
             send(new ConnectRequest(0, 0, TIMEOUT_MS, before.getSessionId(), before.getPasswd(), false));
             session.deserialize(frame(), "session");
             if (session.getTimeOut() <= 0) {

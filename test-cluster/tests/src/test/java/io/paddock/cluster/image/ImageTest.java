@@ -98,7 +98,7 @@ final class ImageTest {
         assertThat(server.output("echo conf | nc localhost 2181"))
                 .contains("tickTime=1500", "maxClientCnxns=7", "maxSessionTimeout=9000");
         assertThat(server.output(USER)).isEqualTo("1000:1000\n");
-        assertThat(server.output(OPTIONS)).contains("-Xmx400m", "-XX:SharedArchiveFile");
+        assertThat(server.output(OPTIONS)).contains("-Xmx400m", "-XX:AOTCache");
         assertThat(server.output("cat /usr/share/doc/paddock/notices/THIRD-PARTY.txt"))
                 .contains("rocksdbjni");
         assertThat(server.stop()).isZero();
