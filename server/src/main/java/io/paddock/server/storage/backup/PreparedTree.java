@@ -14,6 +14,7 @@ import io.paddock.tree.ZnodeStat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -35,6 +36,7 @@ public record PreparedTree(Path directory, long savedZxid) {
     private static final String STORE = "store";
     private static final String PARENTS = "parents";
     private static final String EPHEMERALS = "ephemerals";
+    private static final long READ_TABLE_BYTES_MAX = 32L << 20;
     private static final int TERM_SHIFT = 32;
     /** 2020-01-01. */
     private static final long CLOCK_BEGIN_MS = 1_577_836_800_000L;
@@ -105,11 +107,23 @@ public record PreparedTree(Path directory, long savedZxid) {
         }
     }
 
-    /** Reads all files. RocksDB itself would open a store whose files are missing or truncated as an earlier state. */
+    /**
+     * Covers the lengths of all files, because RocksDB would open a store whose files are missing or truncated as an
+     * earlier state. Writes wait for this, so it leaves most tables of a large tree to their own checksums.
+     */
     public long checksum() throws IOException {
         CRC32C checksum = new CRC32C();
+        long tableBytes = 0;
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                long length = Files.size(file);
+                checksum.update(ByteBuffer.allocate(Long.BYTES).putLong(length).flip());
+                if (file.toString().endsWith(".sst")) {
+                    tableBytes += length;
+                    if (tableBytes > READ_TABLE_BYTES_MAX) {
+                        continue;
+                    }
+                }
                 try (InputStream in = new CheckedInputStream(Files.newInputStream(file), checksum)) {
                     in.transferTo(OutputStream.nullOutputStream());
                 }
