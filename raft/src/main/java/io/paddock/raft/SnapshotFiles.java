@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,6 +36,7 @@ public final class SnapshotFiles {
     private static final Pattern NAME = Pattern.compile("(\\d+)_(\\d+)(\\.received)?");
     private static final String UNFINISHED = ".unfinished";
     private static final String RECEIVED = ".received";
+    private static final String TABLES = "tables" + UNFINISHED;
     private static final int KEPT = 2;
 
     private final Path directory;
@@ -59,6 +61,8 @@ public final class SnapshotFiles {
 
     @GuardedBy("this")
     private Optional<Checkpoint> received;
+
+    private final AtomicBoolean areTablesClaimed = new AtomicBoolean();
 
     private volatile Optional<Producer> producer = Optional.empty();
 
@@ -95,7 +99,9 @@ public final class SnapshotFiles {
                     received = Optional.of(new Checkpoint(path, position));
                 }
             } else if (path.getFileName().toString().contains(UNFINISHED)) {
-                DurableFiles.deleteTree(path);
+                if (!path.getFileName().toString().equals(TABLES)) {
+                    DurableFiles.deleteTree(path);
+                }
             } else {
                 LOG.warn("ignoring {}: it is not a snapshot", path);
             }
@@ -216,7 +222,32 @@ public final class SnapshotFiles {
             old = forgetOld(KEPT);
         }
         forceNamesAndDelete(old);
+        deleteTables();
         return checkpoint;
+    }
+
+    /**
+     * Returns the directory for the tables of a transfer, unless another transfer has it. The tables survive an
+     * interruption and a restart, until this server has a new checkpoint.
+     */
+    public Optional<Path> claimTables() {
+        return areTablesClaimed.compareAndSet(false, true) ? Optional.of(directory.resolve(TABLES)) : Optional.empty();
+    }
+
+    /** Ends a claim of {@link #claimTables}. */
+    public void releaseTables() {
+        areTablesClaimed.set(false);
+    }
+
+    private void deleteTables() throws IOException {
+        Optional<Path> tables = claimTables();
+        if (tables.isPresent()) {
+            try {
+                DurableFiles.deleteTree(tables.get());
+            } finally {
+                releaseTables();
+            }
+        }
     }
 
     /**
@@ -265,6 +296,7 @@ public final class SnapshotFiles {
             old = forgetOld(1);
         }
         forceNamesAndDelete(old);
+        deleteTables();
     }
 
     /** Deletes an unfinished checkpoint. */

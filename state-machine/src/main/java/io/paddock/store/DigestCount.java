@@ -29,6 +29,7 @@ final class DigestCount {
     private byte[] next = {KeyLayout.DATA + 1};
 
     private long digest;
+    private long znodes;
     private Optional<String> damage = Optional.empty();
     private boolean isReleased;
 
@@ -79,12 +80,17 @@ final class DigestCount {
 
     private int countZnode(String path, CachedZnode found, LongDataScan longData) throws RocksDBException {
         Bytes data = found.hasData() ? found.data() : longData.dataOf(path);
+        znodes++;
         digest += StateDigest.ofZnode(path, found.znode());
         if (StateDigest.ofData(data) != found.znode().dataDigest()) {
             damage = Optional.of("the data of the znode with czxid 0x"
                     + Long.toHexString(found.znode().stat().czxid()) + " does not match its digest");
         }
         return data.isNull() ? 0 : data.length();
+    }
+
+    long znodes() {
+        return znodes;
     }
 
     Optional<String> damage() {

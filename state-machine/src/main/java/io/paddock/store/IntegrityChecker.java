@@ -23,13 +23,13 @@ final class IntegrityChecker {
     /** Returns the first corruption that it finds. */
     Optional<String> check(StoreCheck check) {
         try {
-            for (Path table : tables()) {
+            for (Path table : check.depth() == StoreCheck.Depth.DIGEST ? List.<Path>of() : tables()) {
                 if (!check.pace().goesOn()) {
                     return Optional.empty();
                 }
                 checkTable(table);
             }
-            return check.depth() == StoreCheck.Depth.RECORDS ? checkRecords(check.pace()) : Optional.empty();
+            return check.depth() == StoreCheck.Depth.TABLES ? Optional.empty() : checkRecords(check);
         } catch (StoreException failed) {
             return Optional.of(StoreCheck.damageIn(failed).orElseThrow(() -> failed));
         }
@@ -41,17 +41,25 @@ final class IntegrityChecker {
                 .toList();
     }
 
-    /** Reads the device if the file system allows that: the database and the kernel would answer from their caches. */
     private void checkTable(Path file) {
+        try {
+            verify(file);
+        } catch (StoreException failed) {
+            // A compaction may have replaced the file.
+            if (tables().contains(file)) {
+                throw failed;
+            }
+        }
+    }
+
+    /** Reads the device if the file system allows that: the database and the kernel would answer from their caches. */
+    static void verify(Path file) {
         try {
             if (!verify(file, true)) {
                 verify(file, false);
             }
         } catch (RocksDBException e) {
-            // A compaction may have replaced the file.
-            if (tables().contains(file)) {
-                throw new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
-            }
+            throw new StoreException("cannot verify " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -72,17 +80,18 @@ final class IntegrityChecker {
         }
     }
 
-    private Optional<String> checkRecords(StoreCheck.Pace pace) {
+    private Optional<String> checkRecords(StoreCheck check) {
         DigestCount count = guard.use("check", () -> {
             DigestCount begun = new DigestCount(database);
             counts.add(begun);
             return begun;
         });
         try {
-            while (pace.goesOn()) {
+            while (check.pace().goesOn()) {
                 if (guard.use("check", count::step)) {
                     return count.damage();
                 }
+                check.onZnodes().accept(count.znodes());
             }
             return Optional.empty();
         } finally {

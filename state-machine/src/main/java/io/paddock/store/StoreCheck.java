@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
@@ -17,20 +18,28 @@ import org.rocksdb.Status;
  *
  * @param depth how much to check
  * @param pace called between small steps
+ * @param onZnodes gets the number of znodes that the digest covers so far
  */
-public record StoreCheck(Depth depth, Pace pace) {
+public record StoreCheck(Depth depth, Pace pace, LongConsumer onZnodes) {
 
     /** Checks everything at full speed. */
     public static final StoreCheck COMPLETE = new StoreCheck(Depth.RECORDS, () -> true);
 
     private static final Pattern MISSING_MANIFEST = Pattern.compile("MANIFEST-\\d+: No such file");
 
+    /** Creates a check that reports no progress. */
+    public StoreCheck(Depth depth, Pace pace) {
+        this(depth, pace, znodes -> {});
+    }
+
     /** The extent of a check. */
     public enum Depth {
         /** The checksums of the table files. */
         TABLES,
         /** Those, and whether the records add up to the digest. */
-        RECORDS
+        RECORDS,
+        /** Only the digest, after each table has passed {@link #ofTable}. */
+        DIGEST
     }
 
     /** Slows a check down, or ends it. */
@@ -48,6 +57,20 @@ public record StoreCheck(Depth depth, Pace pace) {
     public Optional<String> ofCheckpoint(Path directory) {
         try (RocksStateStore store = RocksStateStore.openToRead(directory)) {
             return store.check(this);
+        } catch (StoreException failed) {
+            return Optional.of(damageIn(failed).orElseThrow(() -> failed));
+        }
+    }
+
+    /**
+     * Checks the blocks of one table, and returns the first damage.
+     *
+     * @throws StoreException if it cannot be read for another reason
+     */
+    public static Optional<String> ofTable(Path file) {
+        try {
+            IntegrityChecker.verify(file);
+            return Optional.empty();
         } catch (StoreException failed) {
             return Optional.of(damageIn(failed).orElseThrow(() -> failed));
         }

@@ -215,7 +215,10 @@ public final class Replication {
                 membership.raft(),
                 replica,
                 membership.snapshots(),
-                new VerifiedSnapshots(membership.peers(), new NamedThreads("snapshot-check", fatal)),
+                new VerifiedSnapshots(
+                        membership.peers(),
+                        new NamedThreads("snapshot-check", fatal),
+                        membership.admission()::showProgress),
                 membership.admission(),
                 fatal);
     }

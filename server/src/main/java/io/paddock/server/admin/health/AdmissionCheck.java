@@ -77,7 +77,7 @@ record AdmissionCheck(Map<Integer, ServerReport> reports, Map<Integer, Long> for
                         "repairing",
                         OptionalInt.of(server),
                         text,
-                        problemOf(server).map(Problem::remedy).orElse(Trouble.REMEDY)));
+                        problemOf(server).map(Problem::remedy).orElse(Trouble.remedy(text))));
     }
 
     private Optional<Problem> problemOf(int server) {

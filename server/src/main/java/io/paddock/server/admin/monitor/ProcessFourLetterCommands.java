@@ -107,7 +107,7 @@ public final class ProcessFourLetterCommands implements FourLetterAnswers {
             case ENVI -> EnvironmentListing.text(environment.get());
             case WAIT -> {
                 String found = trouble.get();
-                yield found.isEmpty() ? "" : found + "\n  " + Trouble.REMEDY + "\n";
+                yield found.isEmpty() ? "" : found + "\n  " + Trouble.remedy(found) + "\n";
             }
             case ISRO -> "null";
             case HASH -> NOT_SERVING;

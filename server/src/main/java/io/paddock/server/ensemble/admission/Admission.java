@@ -59,6 +59,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private volatile Set<Integer> sources = Set.of();
     private volatile Optional<String> contradiction = Optional.empty();
     private volatile Optional<String> damage = Optional.empty();
+    private volatile String progress = "";
     private volatile boolean hasEnded;
     private volatile OptionalLong writingSinceMs = OptionalLong.empty();
     private ServerRecord stored;
@@ -457,6 +458,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return PeerAnswer.of(now, facts, asker).with(trouble());
     }
 
+    /** Sets how far a snapshot has come, for {@link #trouble}. Empty at its end. */
+    public void showProgress(String line) {
+        progress = line;
+    }
+
     /** Sets the corruption that {@link #trouble} names. */
     public void showDamage(Optional<String> found) {
         damage = found;
@@ -464,7 +470,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
 
     /** Returns a sentence about what is wrong with this server's files, or an empty string. Does not block. */
     public String trouble() {
-        String trouble = Trouble.of(state, damage);
+        String trouble = Trouble.of(state, damage, progress);
         return trouble.isEmpty() ? "" : "Server " + file.server() + " " + trouble + ".";
     }
 

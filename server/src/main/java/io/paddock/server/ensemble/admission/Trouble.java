@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 
 /** Describes for operators what is wrong with the files of a server. Anybody may read that, so it names no directories. */
 public final class Trouble {
-    /** Applies to every description. */
-    public static final String REMEDY =
+    private static final String CATCHES_UP = "is catching up: ";
+    private static final String REMEDY =
             "Start all voters, and save a backup while you can. If this lasts, follow docs/operate/runbooks/corrupt-files.md.";
 
     private static final Pattern DIRECTORIES = Pattern.compile("[^\\s(]*/");
@@ -15,12 +15,18 @@ public final class Trouble {
 
     private Trouble() {}
 
+    /** Returns what to do about a description. */
+    public static String remedy(String description) {
+        return description.contains(CATCHES_UP) ? "Keep the other servers running until it has caught up." : REMEDY;
+    }
+
     /**
      * Returns one line, or an empty string if nothing is wrong.
      *
      * @param damage the corruption that a check has found since the start
+     * @param progress how far a snapshot has come, or empty
      */
-    static String of(AdmissionState state, Optional<String> damage) {
+    static String of(AdmissionState state, Optional<String> damage, String progress) {
         if (state.phase() == Phase.WAITING && state.record().condition() != ServerRecord.Condition.NEW) {
             return "has lost data: " + shown(AdmissionRule.lossOf(state.record()));
         }
@@ -30,7 +36,8 @@ public final class Trouble {
         if (state.electable().filter(Set::isEmpty).isPresent()) {
             return "has cut an unreadable end off its newest file log_*, and elects no leader until all voters answer with their logs";
         }
-        return damage.map(found -> "has a corrupt file: " + shown(found)).orElse("");
+        return damage.map(found -> "has a corrupt file: " + shown(found))
+                .orElse(progress.isEmpty() ? "" : CATCHES_UP + progress);
     }
 
     private static String shown(String text) {

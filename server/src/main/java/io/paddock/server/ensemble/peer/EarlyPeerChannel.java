@@ -16,6 +16,7 @@ import io.paddock.server.ensemble.protocol.Responder;
 import io.paddock.server.process.EventLoops;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -118,7 +119,7 @@ public final class EarlyPeerChannel implements AutoCloseable {
             }
             if (message.kind() == PeerMessage.Kind.SNAPSHOT_REQUEST && sender.isEmpty()) {
                 sender = answers.snapshots().map(files -> new SnapshotSender(files, channel, transport::blocking));
-                sender.ifPresent(SnapshotSender::start);
+                sender.ifPresent(created -> created.start(Map.of()));
                 return sender.isPresent();
             }
             if (message.kind() == PeerMessage.Kind.SNAPSHOT_ACK && sender.isPresent()) {

@@ -20,6 +20,7 @@ import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -178,7 +179,8 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             case QUESTION -> answer(context, (PeerMessage.Question) message);
             case CHANGE_REQUEST -> change(context, (PeerMessage.ChangeRequest) message);
             case REFUSAL -> logExit(context, ((PeerMessage.Refusal) message).reason());
-            case SNAPSHOT_REQUEST -> send(context);
+            case SNAPSHOT_REQUEST -> send(context, Map.of());
+            case SNAPSHOT_RESUMPTION -> send(context, ((PeerMessage.SnapshotResumption) message).held());
             case SNAPSHOT_ACK -> {
                 if (sender == null) {
                     Connections.close(context.channel());
@@ -233,14 +235,14 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
         });
     }
 
-    private void send(ChannelHandlerContext context) {
+    private void send(ChannelHandlerContext context, Map<PeerMessage.SnapshotFile, Long> held) {
         if (sender != null) {
             Connections.close(context.channel());
             return;
         }
         LOG.info("sending a snapshot to server {}", server);
         sender = new SnapshotSender(host.snapshots(), context.channel(), host.blocking());
-        sender.start();
+        sender.start(held);
     }
 
     @Override

@@ -370,9 +370,14 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
 
     /** Fetches the newest snapshot of a server, if the review accepts it. */
     public CompletionStage<Optional<LogPosition>> fetch(int server, Path target, SnapshotReview review) {
-        SnapshotReceiver receiver = new SnapshotReceiver(target, transport::blocking, review);
+        Optional<Path> claimed = snapshots.claimTables();
+        ReceivedTables tables = claimed.map(directory -> new ReceivedTables(directory, server))
+                .orElseGet(() -> SnapshotReceiver.ownTables(target, server));
+        SnapshotReceiver receiver =
+                new SnapshotReceiver(target, tables, transport::blocking, review, admission::showProgress);
         dial(server, PeerMessage.Purpose.FETCH, receiver);
-        return receiver.result();
+        return receiver.result()
+                .whenComplete((position, failure) -> claimed.ifPresent(any -> snapshots.releaseTables()));
     }
 
     private CompletableFuture<PeerMessage.Welcome> visit(int server, PeerMessage.Purpose purpose) {

@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.peer;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageCodec;
 import io.netty.handler.codec.CorruptedFrameException;
@@ -61,6 +62,12 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
     /** @param isHelloChecked if false, checksums begin once the other side has shown that it knows them */
     static PeerFraming connecting(int frameBytesMax, boolean isHelloChecked) {
         return new PeerFraming(frameBytesMax, false, isHelloChecked);
+    }
+
+    /** Returns whether the other side has shown that it runs 0.5.0 or later. */
+    static boolean hasChecksums(Channel channel) {
+        PeerFraming framing = channel.pipeline().get(PeerFraming.class);
+        return framing != null && framing.sendsChecksums;
     }
 
     boolean sendsChecksums() {

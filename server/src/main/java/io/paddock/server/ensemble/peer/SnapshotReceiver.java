@@ -4,25 +4,41 @@ import io.netty.channel.Channel;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
 import io.paddock.server.ensemble.protocol.PeerMessage;
+import io.paddock.server.process.Progress;
+import io.paddock.store.StoreCheck;
+import io.paddock.store.StoreException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * Receives a snapshot into a directory. Checks every name, length and checksum. The result is available only after
- * everything is on disk. Writes the files in order in threads that may block.
+ * Receives a snapshot into a directory. Checks every name, length and checksum, and the blocks of each table while the
+ * next one arrives. The result is available only after everything is on disk. Writes the files in order in threads that
+ * may block.
+ *
+ * <p>If the connection ends, the {@link ReceivedTables} stay. After any other failure, they are deleted.
  */
 final class SnapshotReceiver implements Conversation {
 
     private final Path target;
+    private final ReceivedTables tables;
+    private final Progress progress;
+    private final Executor blocking;
     private final SnapshotReview review;
     private final SerialExecutor executor;
     private final CompletableFuture<Optional<LogPosition>> result = new CompletableFuture<>();
@@ -32,14 +48,30 @@ final class SnapshotReceiver implements Conversation {
     private int currentFile;
     private long missingBytes;
 
+    private Map<PeerMessage.SnapshotFile, Long> held = new HashMap<>();
+    private CompletableFuture<Void> tableCheck = CompletableFuture.completedFuture(null);
+    private long arrivedBytes;
+    private long totalBytes;
+
+    /** Creates a receiver that no other one continues. */
     SnapshotReceiver(Path target, Executor blocking) {
-        this(target, blocking, SnapshotReview.NONE);
+        this(target, ownTables(target, 0), blocking, SnapshotReview.NONE, line -> {});
     }
 
-    SnapshotReceiver(Path target, Executor blocking, SnapshotReview review) {
+    /** @param onProgress see {@link Progress} */
+    SnapshotReceiver(
+            Path target, ReceivedTables tables, Executor blocking, SnapshotReview review, Consumer<String> onProgress) {
+        this.tables = tables;
+        this.blocking = blocking;
+        this.progress = new Progress("receiving a snapshot", "MB", onProgress);
         this.review = review;
         this.target = target;
         this.executor = new SerialExecutor(blocking);
+    }
+
+    /** Returns a place for tables that is deleted with the target. */
+    static ReceivedTables ownTables(Path target, int sender) {
+        return new ReceivedTables(target.resolve("arriving"), sender);
     }
 
     CompletableFuture<Optional<LogPosition>> result() {
@@ -48,25 +80,46 @@ final class SnapshotReceiver implements Conversation {
 
     @Override
     public void welcomed(Channel channel, PeerMessage.Welcome welcome) {
-        Connections.send(channel, new PeerMessage.SnapshotRequest());
+        boolean canResume = PeerFraming.hasChecksums(channel);
+        inOrder(channel, () -> {
+            if (canResume) {
+                held = tables.held();
+            }
+            Connections.send(
+                    channel,
+                    held.isEmpty() ? new PeerMessage.SnapshotRequest() : new PeerMessage.SnapshotResumption(held));
+        });
     }
 
     @Override
     public void received(Channel channel, PeerMessage message) {
+        inOrder(channel, () -> take(channel, message));
+    }
+
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    private void inOrder(Channel channel, Work work) {
         executor.execute(() -> {
             try {
-                take(channel, message);
-            } catch (IOException e) {
-                result.completeExceptionally(e);
+                if (!result.isDone()) {
+                    work.run();
+                }
+            } catch (IOException | RuntimeException failed) {
                 Connections.close(channel);
+                try {
+                    // They may be corrupt, or fill the disk.
+                    DurableFiles.deleteTree(tables.directory());
+                } catch (IOException e) {
+                    failed.addSuppressed(e);
+                }
+                fail(failed);
             }
         });
     }
 
     private void take(Channel channel, PeerMessage message) throws IOException {
-        if (result.isDone()) {
-            return;
-        }
         switch (message.kind()) {
             case SNAPSHOT_NONE -> {
                 result.complete(Optional.empty());
@@ -86,11 +139,14 @@ final class SnapshotReceiver implements Conversation {
         if (listing.isPresent()) {
             throw new IOException("received a second file listing for the snapshot");
         }
-        review.check(
-                new LogPosition(announced.term(), announced.index()),
-                announced.files().stream()
-                        .mapToLong(PeerMessage.SnapshotFile::length)
-                        .sum());
+        held.keySet().retainAll(Set.copyOf(announced.files()));
+        tables.keepOnly(held.keySet());
+        arrivedBytes = held.values().stream().mapToLong(Long::longValue).sum();
+        totalBytes = announced.files().stream()
+                .mapToLong(PeerMessage.SnapshotFile::length)
+                .sum();
+        review.check(new LogPosition(announced.term(), announced.index()), totalBytes - arrivedBytes);
+        progress.reach(arrivedBytes / Progress.MB, totalBytes / Progress.MB);
         listing = Optional.of(announced);
         Files.createDirectory(target);
         openNext(channel);
@@ -99,7 +155,8 @@ final class SnapshotReceiver implements Conversation {
     private void openNext(Channel channel) throws IOException {
         List<PeerMessage.SnapshotFile> files = listing.orElseThrow().files();
         if (currentFile == files.size()) {
-            DurableFiles.forceTree(target);
+            assemble(files);
+            progress.close();
             result.complete(Optional.of(
                     new LogPosition(listing.get().term(), listing.get().index())));
             Connections.close(channel);
@@ -110,10 +167,26 @@ final class SnapshotReceiver implements Conversation {
         if (!path.startsWith(target) || path.equals(target)) {
             throw new IOException("a snapshot must not contain a file named " + file.name());
         }
-        Files.createDirectories(path.getParent());
-        current = FileChannel.open(path, StandardOpenOption.WRITE, StandardOpenOption.CREATE_NEW);
-        missingBytes = file.length();
+        Path place = ReceivedTables.isTable(file) ? tables.pathOf(file) : path;
+        Files.createDirectories(place.getParent());
+        current = FileChannel.open(
+                place,
+                StandardOpenOption.WRITE,
+                held.containsKey(file) ? StandardOpenOption.APPEND : StandardOpenOption.CREATE_NEW);
+        missingBytes = file.length() - held.getOrDefault(file, 0L);
         checksum.reset();
+    }
+
+    private void assemble(List<PeerMessage.SnapshotFile> files) throws IOException {
+        awaitChecks();
+        for (PeerMessage.SnapshotFile file : files) {
+            if (ReceivedTables.isTable(file)) {
+                // The target may be on another volume.
+                Files.move(tables.pathOf(file), target.resolve(file.name()));
+            }
+        }
+        Files.deleteIfExists(tables.directory());
+        DurableFiles.forceTree(target);
     }
 
     private void write(byte[] bytes) throws IOException {
@@ -121,6 +194,8 @@ final class SnapshotReceiver implements Conversation {
             throw new IOException("more bytes than announced in file " + currentFile + " of " + listing);
         }
         missingBytes -= bytes.length;
+        arrivedBytes += bytes.length;
+        progress.reach(arrivedBytes / Progress.MB, totalBytes / Progress.MB);
         checksum.update(bytes);
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         while (buffer.hasRemaining()) {
@@ -138,23 +213,61 @@ final class SnapshotReceiver implements Conversation {
         }
         current.close();
         current = null;
+        PeerMessage.SnapshotFile file = listing.orElseThrow().files().get(currentFile);
+        if (ReceivedTables.isTable(file)) {
+            // Tables of an earlier attempt must not delay new bytes: the connection may break again soon.
+            if (tableCheck.isDone()) {
+                awaitChecks();
+            }
+            tableCheck = tableCheck.thenRunAsync(() -> check(tables.pathOf(file)), blocking);
+        }
         currentFile++;
         openNext(channel);
+    }
+
+    private void check(Path table) {
+        if (result.isDone()) {
+            return;
+        }
+        try {
+            DurableFiles.force(table);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+        StoreCheck.ofTable(table).ifPresent(damage -> {
+            throw new StoreException("the snapshot is damaged: " + damage);
+        });
+    }
+
+    private void awaitChecks() throws IOException {
+        try {
+            tableCheck.get();
+        } catch (ExecutionException failed) {
+            throw new IOException(failed.getCause().getMessage(), failed.getCause());
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("this server is stopping");
+        }
     }
 
     /** Chunks that arrived before are still written first, and may complete the snapshot. */
     @Override
     public void ended(Throwable cause) {
-        executor.execute(() -> {
-            result.completeExceptionally(cause);
-            try {
-                if (current != null) {
-                    current.close();
-                    current = null;
-                }
-            } catch (IOException e) {
-                cause.addSuppressed(e);
+        executor.execute(() -> fail(cause));
+    }
+
+    private void fail(Throwable cause) {
+        if (result.isDone()) {
+            return;
+        }
+        try {
+            if (current != null) {
+                current.close();
             }
-        });
+        } catch (IOException e) {
+            cause.addSuppressed(e);
+        }
+        progress.close();
+        result.completeExceptionally(cause);
     }
 }

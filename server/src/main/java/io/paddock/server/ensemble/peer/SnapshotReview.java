@@ -13,6 +13,7 @@ public interface SnapshotReview {
     /**
      * Called before anything is written, in a thread that may block.
      *
+     * @param bytes how many have yet to arrive
      * @throws IOException to reject the snapshot; the fetch fails with it
      */
     void check(LogPosition position, long bytes) throws IOException;

@@ -8,10 +8,12 @@ import io.paddock.tree.Bytes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -53,8 +55,9 @@ final class SnapshotSender {
         this.executor = new SerialExecutor(blocking);
     }
 
-    void start() {
-        executor.execute(() -> guarded(this::open));
+    /** Sends all bytes except those that the receiver holds. */
+    void start(Map<PeerMessage.SnapshotFile, Long> held) {
+        executor.execute(() -> guarded(() -> open(held)));
     }
 
     void acknowledged() {
@@ -93,7 +96,7 @@ final class SnapshotSender {
         }
     }
 
-    private void open() throws IOException {
+    private void open(Map<PeerMessage.SnapshotFile, Long> held) throws IOException {
         if (stopped) {
             return;
         }
@@ -112,8 +115,10 @@ final class SnapshotSender {
         }
         for (Path file : paths) {
             String name = checkpoint.directory().relativize(file).toString();
-            listing.add(new PeerMessage.SnapshotFile(name, Files.size(file)));
-            files.add(() -> Files.newInputStream(file));
+            PeerMessage.SnapshotFile listed = new PeerMessage.SnapshotFile(name, Files.size(file));
+            listing.add(listed);
+            files.add(
+                    () -> Channels.newInputStream(Files.newByteChannel(file).position(held.getOrDefault(listed, 0L))));
         }
         snapshots.membersToSend().ifPresent(members -> {
             listing.add(new PeerMessage.SnapshotFile(SnapshotFiles.MEMBERS, members.length));

@@ -5,7 +5,9 @@ import io.netty.handler.codec.CorruptedFrameException;
 import io.paddock.tree.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /**
@@ -48,6 +50,7 @@ public final class PeerCodec {
                 out.writeBytes(((PeerMessage.ChangeRequest) message).bytes().array());
             case CHANGE_REPLY ->
                 out.writeBytes(((PeerMessage.ChangeReply) message).bytes().array());
+            case SNAPSHOT_RESUMPTION -> encodeResumption((PeerMessage.SnapshotResumption) message, out);
             case SNAPSHOT_LISTING -> encodeListing((PeerMessage.SnapshotListing) message, out);
             case SNAPSHOT_CHUNK ->
                 out.writeBytes(((PeerMessage.SnapshotChunk) message).bytes().array());
@@ -110,6 +113,15 @@ public final class PeerCodec {
         }
     }
 
+    private static void encodeResumption(PeerMessage.SnapshotResumption request, ByteBuf out) {
+        out.writeInt(request.held().size());
+        request.held().forEach((file, bytes) -> {
+            writeString(file.name(), out);
+            out.writeLong(file.length());
+            out.writeLong(bytes);
+        });
+    }
+
     private static void writeString(String text, ByteBuf out) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > STRING_BYTES_MAX) {
@@ -160,6 +172,7 @@ public final class PeerCodec {
             case STATUS_REPLY -> new PeerMessage.StatusReply(readRest(in));
             case SNAPSHOT_REQUEST -> new PeerMessage.SnapshotRequest();
             case SNAPSHOT_NONE -> new PeerMessage.SnapshotNone();
+            case SNAPSHOT_RESUMPTION -> decodeResumption(in);
             case SNAPSHOT_LISTING -> decodeListing(in);
             case SNAPSHOT_CHUNK -> new PeerMessage.SnapshotChunk(readRest(in));
             case SNAPSHOT_FILE_END ->
@@ -240,6 +253,22 @@ public final class PeerCodec {
             files.add(new PeerMessage.SnapshotFile(name, length));
         }
         return new PeerMessage.SnapshotListing(term, index, files);
+    }
+
+    private static PeerMessage decodeResumption(ByteBuf in) {
+        int count = need(in, Integer.BYTES).readInt();
+        checkCount(count, SNAPSHOT_FILES_MAX);
+        Map<PeerMessage.SnapshotFile, Long> held = new HashMap<>();
+        for (int i = 0; i < count; i++) {
+            String name = readString(in);
+            long length = need(in, 2 * Long.BYTES).readLong();
+            long bytes = in.readLong();
+            if (bytes < 0 || bytes > length) {
+                throw new CorruptedFrameException("expected 0 to " + length + " bytes of a file but got " + bytes);
+            }
+            held.put(new PeerMessage.SnapshotFile(name, length), bytes);
+        }
+        return new PeerMessage.SnapshotResumption(held);
     }
 
     private static void checkCount(int count, int max) {

@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.protocol;
 
 import io.paddock.tree.Bytes;
 import java.util.List;
+import java.util.Map;
 
 /** The messages between two servers. {@link PeerCodec} encodes them. */
 public sealed interface PeerMessage {
@@ -32,7 +33,8 @@ public sealed interface PeerMessage {
         QUESTION(19),
         INVITATION(20),
         LEASE_REQUEST(21),
-        LEASE_GRANT(22);
+        LEASE_GRANT(22),
+        SNAPSHOT_RESUMPTION(23);
 
         private final int code;
 
@@ -233,6 +235,22 @@ public sealed interface PeerMessage {
 
     /** A file of a snapshot. */
     record SnapshotFile(String name, long length) {}
+
+    /**
+     * Like {@link SnapshotRequest}, from 0.5.0 on.
+     *
+     * @param held how many bytes to omit at the beginning of these files, if the snapshot has them
+     */
+    record SnapshotResumption(Map<SnapshotFile, Long> held) implements PeerMessage {
+        public SnapshotResumption {
+            held = Map.copyOf(held);
+        }
+
+        @Override
+        public Kind kind() {
+            return Kind.SNAPSHOT_RESUMPTION;
+        }
+    }
 
     /** The next bytes of the current file. */
     record SnapshotChunk(Bytes bytes) implements PeerMessage {

@@ -106,7 +106,8 @@ final class ReplacementFetch {
     private LogPosition fetch(int server, Path target, long needed) throws IOException {
         LogPosition position = await(peers.fetch(server, target, (offered, bytes) -> review(offered, bytes, needed)))
                 .orElseThrow(() -> new IOException("it has no snapshot"));
-        Optional<String> damage = VerifiedSnapshots.damageIn(new Checkpoint(target, position), completeCheck());
+        Optional<String> damage = VerifiedSnapshots.damageInFetched(
+                new Checkpoint(target, position), completeCheck().pace(), line -> {});
         if (damage.isPresent()) {
             throw new IOException("its snapshot is corrupt too: " + damage.get());
         }

@@ -6,6 +6,7 @@ import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.ratis.StoredLog;
 import io.paddock.server.config.Periods;
 import io.paddock.server.ensemble.replica.VerifiedSnapshots;
+import io.paddock.server.process.Progress;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.store.StoreCheck;
 import io.paddock.store.StoreException;
@@ -104,8 +105,10 @@ final class StoreScan {
     private Optional<String> pass(boolean isRepeated) {
         try {
             Optional<Checkpoint> corrupt = corruptCheckpoint();
-            Optional<String> damage =
-                    published.read(store -> store.check(new StoreCheck(StoreCheck.Depth.RECORDS, this::stepDone)));
+            Progress progress = new Progress("checking the store in the background", "znodes");
+            StoreCheck check =
+                    new StoreCheck(StoreCheck.Depth.RECORDS, this::stepDone, znodes -> progress.reach(znodes, 0));
+            Optional<String> damage = published.read(store -> store.check(check));
             // Without entries, only the name of the checkpoint shows that the log is complete.
             if (corrupt.isPresent() && damage.isEmpty() && stop.getCount() > 0 && log.hasSegments()) {
                 LOG.warn(

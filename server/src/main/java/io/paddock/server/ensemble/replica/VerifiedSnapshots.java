@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.replica;
 import io.paddock.raft.Checkpoint;
 import io.paddock.raft.CheckpointSource;
 import io.paddock.raft.LogPosition;
+import io.paddock.server.process.Progress;
 import io.paddock.store.Position;
 import io.paddock.store.StoreCheck;
 import io.paddock.store.StoreException;
@@ -12,14 +13,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 
 /**
  * Fetches snapshots, and fails for those that are damaged. The checksums of the transfer cover only the network: the
  * sender computes them from whatever its disk returns.
  *
+ * @param source checks each table as it arrives
  * @param threads makes a thread for each check, which reads the whole snapshot
+ * @param onProgress see {@link Progress}
  */
-public record VerifiedSnapshots(CheckpointSource source, ThreadFactory threads) implements CheckpointSource {
+public record VerifiedSnapshots(CheckpointSource source, ThreadFactory threads, Consumer<String> onProgress)
+        implements CheckpointSource {
 
     @Override
     public CompletionStage<Optional<LogPosition>> fetch(int server, Path target) {
@@ -29,12 +34,21 @@ public record VerifiedSnapshots(CheckpointSource source, ThreadFactory threads) 
                         task -> threads.newThread(task).start());
     }
 
-    private static LogPosition verified(Path directory, LogPosition announced) {
-        Optional<String> damage = damageIn(new Checkpoint(directory, announced), StoreCheck.COMPLETE);
+    private LogPosition verified(Path directory, LogPosition announced) {
+        Optional<String> damage = damageInFetched(new Checkpoint(directory, announced), () -> true, onProgress);
         if (damage.isPresent()) {
             throw new StoreException("the snapshot is damaged: " + damage.get());
         }
         return announced;
+    }
+
+    /** Like {@link #damageIn}, for a snapshot whose tables were checked as they arrived. */
+    public static Optional<String> damageInFetched(
+            Checkpoint fetched, StoreCheck.Pace pace, Consumer<String> onProgress) {
+        try (Progress progress = new Progress("verifying a snapshot", "znodes", onProgress)) {
+            return damageIn(
+                    fetched, new StoreCheck(StoreCheck.Depth.DIGEST, pace, znodes -> progress.reach(znodes, 0)));
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package io.paddock.server.storage.backup;
 
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.server.config.BackupSettings;
+import io.paddock.server.process.Progress;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.NoRoomException;
 import io.paddock.server.storage.PrivateFiles;
@@ -257,9 +258,13 @@ public final class Backups implements AutoCloseable {
     private void copy(FrozenTree tree, BackupFile file) throws IOException {
         long reservedBytes = host.freeBytes().applyAsLong(folder.path()) / 2;
         Pauses pauses = new Pauses();
+        Progress progress = new Progress("saving a backup", "MB");
+        long bytes = 0;
         TreePart part = TreePart.read(tree, "");
         while (part.records().length() > 0) {
             file.add(part.records().array());
+            bytes += part.records().length();
+            progress.reach(bytes / Progress.MB, 0);
             if (host.freeBytes().applyAsLong(folder.path()) < reservedBytes) {
                 throw new NoRoomException("it would take more than half of the free disk space");
             }

@@ -3,6 +3,7 @@ package io.paddock.server.storage.backup;
 import io.paddock.backupfile.BackupReader;
 import io.paddock.backupfile.ReadingRules;
 import io.paddock.path.ZnodePath;
+import io.paddock.server.process.Progress;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import java.io.ByteArrayInputStream;
@@ -22,6 +23,7 @@ public final class UploadedFile extends InputStream {
 
     private final CurrentTree tree;
     private final int parts;
+    private final Progress progress = new Progress("reading the uploaded backup", "parts");
     private int next;
     private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
 
@@ -72,6 +74,7 @@ public final class UploadedFile extends InputStream {
     private boolean hasMore() {
         while (part.available() == 0 && next < parts) {
             String path = pathOf(next);
+            progress.reach(next, parts);
             next++;
             if (!tree.znode(path).exists()) {
                 return false;

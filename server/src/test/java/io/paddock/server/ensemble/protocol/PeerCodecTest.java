@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
@@ -52,7 +53,8 @@ class PeerCodecTest {
             new PeerMessage.Renewal(new LeaseRequest(
                     new SessionReport(7, List.of(new SessionReport.Heard(8, 9))), 1, -2, OptionalLong.of(3))),
             new PeerMessage.Renewal(new LeaseRequest(new SessionReport(7, List.of()), 1, 2, OptionalLong.empty())),
-            new PeerMessage.Lease(new LeaseGrant(7, 2, 3, 4, 5)));
+            new PeerMessage.Lease(new LeaseGrant(7, 2, 3, 4, 5)),
+            new PeerMessage.SnapshotResumption(Map.of(new PeerMessage.SnapshotFile("9.sst", 16), 3L)));
 
     @Test
     void everyKindIsCovered() {
