@@ -34,6 +34,7 @@ final class GuaranteesPageTest {
     /** The only tests that may wait for a release, apart from those of the benchmark program. */
     private static final Set<String> RELEASE_TESTS = Set.of(
             "KubernetesTest",
+            "ApplicationsTest",
             "DebianPackageTest.lintianFindsNoErrors",
             // Very large inputs.
             "ExtremeRequestsTest.allServersSurviveExtremeRequestsAndRestartWithAnEmptyBudget",
