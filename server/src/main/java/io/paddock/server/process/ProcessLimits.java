@@ -26,6 +26,11 @@ public record ProcessLimits(long fileDescriptors, long openAtStart, long threads
     private static final int OWN_FILES_MIN = 400;
 
     private static final int OWN_PARTS = 4;
+
+    /** Enough to keep the tables of 32 GB open. Beyond it, log and store get a smaller share. */
+    private static final int OWN_FILES_AMPLE = 2_048;
+
+    private static final int AMPLE_PARTS = 16;
     private static final int STORE_FILES_MIN = 40;
 
     private static final Path CONTAINER_LIMIT = Path.of("/sys/fs/cgroup/pids.max");
@@ -89,7 +94,8 @@ public record ProcessLimits(long fileDescriptors, long openAtStart, long threads
     /** Returns a share of the limit, but at most half of what remains. */
     private long ownFiles() {
         long left = Math.max(0, fileDescriptors - openAtStart);
-        return Math.min(left / 2, Math.max(OWN_FILES_MIN, fileDescriptors / OWN_PARTS));
+        long share = Math.max(Math.min(OWN_FILES_AMPLE, fileDescriptors / OWN_PARTS), fileDescriptors / AMPLE_PARTS);
+        return Math.min(left / 2, Math.max(OWN_FILES_MIN, share));
     }
 
     @Override

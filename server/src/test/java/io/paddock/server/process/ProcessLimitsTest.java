@@ -11,7 +11,7 @@ class ProcessLimitsTest {
     private static final long HEAP = 1 << 30;
 
     @ParameterizedTest
-    @CsvSource({"320,130,95,47", "1024,130,494,200", "65536,150,49002,8192"})
+    @CsvSource({"320,130,95,47", "1024,130,494,200", "20000,50,17902,1024", "65536,150,61290,2048"})
     void fileDescriptorsAreReservedForLogAndStore(long fileDescriptors, long open, int connections, int storeFiles) {
         ProcessLimits limits = new ProcessLimits(fileDescriptors, open, 1000, HEAP, HEAP);
 

@@ -29,7 +29,7 @@ public final class Crowd implements AutoCloseable {
     private static final int ZNODES = 1000;
     private static final int PROCESS_SESSIONS_MAX = 12_500;
     private static final int OPENING_SESSIONS_MAX = 250;
-    private static final int RESERVED_DESCRIPTORS = 500;
+    private static final int RESERVED_DESCRIPTORS = 2_200;
     private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(5);
 
     private final List<Process> processes = new ArrayList<>();
