@@ -85,8 +85,10 @@ is_usable_java() {
   program=$(readlink -f "$1")
   version=$(sed -n 's/^JAVA_VERSION="//p' "${program%/*/*}/release" 2>/dev/null || true)
   [ -n "$version" ] || version=$("$1" -version 2>&1 | sed -n 's/.* version "//p')
-  # shellcheck disable=SC2034 # The class archives depend on it.
-  JAVA_UPDATE=${version%%\"*}
+  # The class archives fit only one build of Java.
+  JAVA_UPDATE=$version
+  # shellcheck disable=SC2034
+  if [ -r "${program%/*/*}/release" ]; then JAVA_UPDATE=$(<"${program%/*/*}/release"); fi
   version=${version#1.}
   JAVA_RELEASE=${version%%[!0-9]*}
   [ "${JAVA_RELEASE:-0}" -ge "$PADDOCK_JAVA_MIN" ]
