@@ -36,8 +36,10 @@ public final class Trouble {
         if (state.electable().filter(Set::isEmpty).isPresent()) {
             return "has cut an unreadable end off its newest file log_*, and elects no leader until all voters answer with their logs";
         }
-        return damage.map(found -> "has a corrupt file: " + shown(found))
-                .orElse(progress.isEmpty() ? "" : CATCHES_UP + progress);
+        String catchingUp = progress.isEmpty() ? "" : CATCHES_UP + progress;
+        return damage.map(found ->
+                        "has a corrupt file: " + shown(found) + (progress.isEmpty() ? "" : "; it " + catchingUp))
+                .orElse(catchingUp);
     }
 
     private static String shown(String text) {

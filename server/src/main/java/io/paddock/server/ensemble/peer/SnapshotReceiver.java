@@ -52,6 +52,8 @@ final class SnapshotReceiver implements Conversation {
     private CompletableFuture<Void> tableCheck = CompletableFuture.completedFuture(null);
     private long arrivedBytes;
     private long totalBytes;
+    private volatile boolean canResume;
+    private boolean hasAdvanced;
 
     /** Creates a receiver that no other one continues. */
     SnapshotReceiver(Path target, Executor blocking) {
@@ -80,7 +82,7 @@ final class SnapshotReceiver implements Conversation {
 
     @Override
     public void welcomed(Channel channel, PeerMessage.Welcome welcome) {
-        boolean canResume = PeerFraming.hasChecksums(channel);
+        canResume = PeerFraming.hasChecksums(channel) && !tables.directory().startsWith(target);
         inOrder(channel, () -> {
             if (canResume) {
                 held = tables.held();
@@ -195,6 +197,7 @@ final class SnapshotReceiver implements Conversation {
         }
         missingBytes -= bytes.length;
         arrivedBytes += bytes.length;
+        hasAdvanced |= ReceivedTables.isTable(listing.orElseThrow().files().get(currentFile));
         progress.reach(arrivedBytes / Progress.MB, totalBytes / Progress.MB);
         checksum.update(bytes);
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
@@ -253,7 +256,8 @@ final class SnapshotReceiver implements Conversation {
     /** Chunks that arrived before are still written first, and may complete the snapshot. */
     @Override
     public void ended(Throwable cause) {
-        executor.execute(() -> fail(cause));
+        executor.execute(() -> fail(
+                canResume && hasAdvanced ? new InterruptedTransferException(arrivedBytes, totalBytes, cause) : cause));
     }
 
     private void fail(Throwable cause) {

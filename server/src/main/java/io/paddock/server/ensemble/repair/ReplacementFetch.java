@@ -7,6 +7,7 @@ import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.ratis.StoredLog;
+import io.paddock.server.ensemble.peer.InterruptedTransferException;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -17,6 +18,8 @@ import io.paddock.store.StoreCheck;
 import io.paddock.store.StoreException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +67,7 @@ final class ReplacementFetch {
     private final BooleanSupplier isCancelled;
     private volatile boolean fitsWithoutStore;
     private int failedRounds;
+    private int lastSender = -1;
     private long warnedNanos = System.nanoTime() - WARNING_NANOS;
 
     /** @param isCancelled makes all methods throw a {@link CancellationException} soon */
@@ -88,7 +92,9 @@ final class ReplacementFetch {
         PrivateFiles.claimFolder(files.replacement());
         DurableFiles.forceDirectory(files.data().root());
         SnapshotFiles fetched = SnapshotFiles.open(files.replacement());
-        for (int server : others.sources()) {
+        List<Integer> sources = new ArrayList<>(others.sources());
+        sources.sort(Comparator.comparing(server -> server != lastSender));
+        for (int server : sources) {
             Path target = fetched.unfinished();
             try {
                 fetched.finish(target, fetch(server, target, needed));
@@ -104,8 +110,8 @@ final class ReplacementFetch {
     }
 
     private LogPosition fetch(int server, Path target, long needed) throws IOException {
-        LogPosition position = await(peers.fetch(server, target, (offered, bytes) -> review(offered, bytes, needed)))
-                .orElseThrow(() -> new IOException("it has no snapshot"));
+        LogPosition position =
+                transfer(server, target, needed).orElseThrow(() -> new IOException("it has no snapshot"));
         Optional<String> damage = VerifiedSnapshots.damageInFetched(
                 new Checkpoint(target, position), completeCheck().pace(), line -> {});
         if (damage.isPresent()) {
@@ -115,6 +121,19 @@ final class ReplacementFetch {
             requireSameVoters(await(peers.status(server)));
         }
         return position;
+    }
+
+    /** Stays with a sender while that brings more, because another one has other tables. */
+    private Optional<LogPosition> transfer(int server, Path target, long needed) throws IOException {
+        while (true) {
+            try {
+                return await(peers.fetch(server, target, (offered, bytes) -> review(offered, bytes, needed)));
+            } catch (InterruptedTransferException interrupted) {
+                LOG.info("lost the connection to server {}; {}", server, interrupted.getMessage());
+                lastSender = server;
+                DurableFiles.deleteTree(target);
+            }
+        }
     }
 
     private void review(LogPosition offered, long bytes, long needed) throws IOException {

@@ -1,6 +1,7 @@
 package io.paddock.cluster.faults.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.paddock.cluster.checker.ReplicaChecker;
 import io.paddock.cluster.ensemble.EnsembleSettings;
@@ -11,13 +12,16 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
@@ -90,6 +94,55 @@ final class SlowLinkTest {
 
         awaitEqual();
         assertThat(follower.log()).content().contains("has fetched a snapshot");
+    }
+
+    @Test
+    void aRepairGetsItsSnapshotOverConnectionsThatEachCarryOnlyAPart() throws Exception {
+        ServerProcess leader = start(
+                SETTINGS.withConfig("paddock.snapshotLogBytes", "1M").withConfig("paddock.logEntriesKept", "0"), IDS);
+        ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
+        write(leader, 50, 100_000);
+        awaitEqual();
+        Deadline.in(TIMEOUT)
+                .await(
+                        "a purge",
+                        () -> files(follower, "raft", "log_(0-.*|inprogress_0)").isEmpty());
+        follower.stop();
+        for (Path current : files(follower, "", "CURRENT")) {
+            Files.writeString(current, "damaged");
+        }
+        List<Way> ways = Network.between(List.of(follower.id()), IDS);
+        network.limit(ways, 8 * BYTES_PER_SECOND);
+        LongSupplier carried =
+                () -> ways.stream().mapToLong(network::limitedBytes).sum();
+
+        start(follower);
+        Deadline deadline = Deadline.in(TIMEOUT);
+        while (!isRebuilt(follower)) {
+            long before = carried.getAsLong();
+            deadline.await("a part arrives", () -> carried.getAsLong() > before + LARGE_BYTES || isRebuilt(follower));
+            for (int id : IDS) {
+                network.reset(id);
+            }
+        }
+
+        awaitEqual();
+        assertThat(follower.log()).content().contains("the transfer will continue after");
+    }
+
+    private static boolean isRebuilt(ServerProcess server) {
+        return contentOf(server.log().toFile()).contains("rebuilds its store from the snapshot of another server");
+    }
+
+    /** The server may delete files meanwhile. */
+    private static List<Path> files(ServerProcess server, String directory, String pattern) {
+        List<Path> found = new ArrayList<>();
+        Path parent = server.dataFolder().resolve(directory);
+        for (String name : Objects.requireNonNullElse(parent.toFile().list(), new String[0])) {
+            Path child = parent.resolve(name);
+            found.addAll(name.matches(pattern) ? List.of(child) : files(server, child.toString(), pattern));
+        }
+        return found;
     }
 
     @Test
