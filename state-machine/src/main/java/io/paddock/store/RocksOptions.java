@@ -50,6 +50,7 @@ final class RocksOptions implements AutoCloseable {
     private static final int TOMBSTONES_MANY = 8_192;
     private static final int MERGE_READ_BYTES = 128 * 1024;
     private static final long MERGE_REFILL_MICROS = 10_000;
+    private static final long DELAYED_BYTES_PER_SECOND = 32 * MIB;
     private static final int FAIRNESS = 10;
 
     private final List<RocksObject> owned = new ArrayList<>();
@@ -155,6 +156,8 @@ final class RocksOptions implements AutoCloseable {
                 // bursts.
                 .setLevelZeroSlowdownWritesTrigger(32)
                 .setLevelZeroStopWritesTrigger(48)
+                // By default, the delay begins at the rate limiter's speed. That delays nothing, so writes then stop.
+                .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
                 .setBytesPerSync(MIB)
                 // Compactions read and merge this much at a time, without a pause.
                 .setCompactionReadaheadSize(MERGE_READ_BYTES)

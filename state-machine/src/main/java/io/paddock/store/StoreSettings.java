@@ -35,7 +35,7 @@ public record StoreSettings(
 
     /** For a server with 512 MB of heap. */
     public static final StoreSettings DEFAULT =
-            new StoreSettings(64 * MIB, 24 * MIB, 64 * MIB, 32 * MIB, 2 * MIB, 2 * MIB, 2_000, 48 * MIB, 30_000, 2, -1);
+            new StoreSettings(64 * MIB, 24 * MIB, 64 * MIB, 32 * MIB, 2 * MIB, 2 * MIB, 2_000, 48 * MIB, 30_000, 3, -1);
 
     private static final long DEFAULT_HEAP_BYTES = 512 * MIB;
     private static final long MEMTABLE_BYTES_MIN = 4 * MIB;
