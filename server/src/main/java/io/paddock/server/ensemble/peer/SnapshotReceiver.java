@@ -183,8 +183,7 @@ final class SnapshotReceiver implements Conversation {
         awaitChecks();
         for (PeerMessage.SnapshotFile file : files) {
             if (ReceivedTables.isTable(file)) {
-                // The target may be on another volume.
-                Files.move(tables.pathOf(file), target.resolve(file.name()));
+                DurableFiles.move(tables.pathOf(file), target.resolve(file.name()));
             }
         }
         Files.deleteIfExists(tables.directory());
