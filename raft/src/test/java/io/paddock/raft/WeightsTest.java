@@ -42,7 +42,8 @@ final class WeightsTest {
 
             assertThat(away).allMatch(node -> node.state().installs() > 0);
             for (TestNode node : all) {
-                assertThat(quorumOf(node)).isEqualTo(Quorum.of(HEAVY_FIRST));
+                // A snapshot is in the state before the node shows the run of Raft that begins with it.
+                Wait.until("the weights", () -> quorumOf(node).equals(Quorum.of(HEAVY_FIRST)));
                 node.stop();
             }
             for (TestNode node : all) {
