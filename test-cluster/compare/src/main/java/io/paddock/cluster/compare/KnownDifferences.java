@@ -17,9 +17,9 @@ public final class KnownDifferences {
     private static final String INTRODUCTION = """
             # Compatibility with ZooKeeper 3.9.7
 
-            Clients, configuration files and monitoring written for ZooKeeper work with Paddock. This page lists every intended difference, grouped by who is affected. Any other difference is a defect. You need it only if you come from ZooKeeper.
+            Clients, configuration files and monitoring written for ZooKeeper work with Paddock. This generated page lists every intended difference; any other is a defect.
 
-            `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. A test does the same for settings. The page is generated from that list.
+            `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. A test does the same for settings.
 
             **Deleted data stays on disk**, and [operators](../operate/security.md#operators) can read it \
             through the client port for 24 hours. ZooKeeper keeps it in its logs, but serves none. \
@@ -38,7 +38,7 @@ public final class KnownDifferences {
             | several addresses in a `server.N` line (`multiAddress.enabled`) | rejected |
             | `oraclePath` | ignored: of two voters, neither serves alone |
             | observer masters (`observerMasterPort`) | ignored: observers get the log from the leader |
-            | local sessions (`localSessionsEnabled`, `localSessionsUpgradingEnabled`) | ignored: opening a session is a write, and every session may create ephemerals |
+            | local sessions (`localSessionsEnabled`, `localSessionsUpgradingEnabled`) | ignored: opening a session is a write, and every session may create ephemerals. Sessions are cheap, because pings write nothing |
             | `leaderServes=no` | ignored: the leader serves clients |
             | a `reconfig` that moves a member or its client port, or adds a voter that is down | see move-member, client-port-rebind and join-silent above |
             | plug-in classes in `authProvider.N` (also `KeyAuthenticationProvider`), `ssl.authProvider`, `ssl.context.supplier.class`, `ssl.quorum.context.supplier.class`, `serverCnxnFactory` and `audit.impl.class` | rejected |
@@ -49,7 +49,7 @@ public final class KnownDifferences {
             | `logback.xml` | ignored: use `log4j2.properties` |
             | the admin commands `initial_configuration` and `system_properties` | absent, because they show secrets |
             | JMX beans for connections, and attributes that can be set | absent |
-            | `zkTxnLogToolkit.sh`, `zkSnapShotToolkit.sh`, `zkSnapshotComparer.sh`, `zkSnapshotRecursiveSummaryToolkit.sh` | absent: use [the shell's `log`](../operate/past.md) and [backups](../operate/backups.md) |
+            | `zkTxnLogToolkit.sh`, `zkSnapShotToolkit.sh`, `zkSnapshotComparer.sh`, `zkSnapshotRecursiveSummaryToolkit.sh` | absent, because the files belong to Raft and RocksDB: use [the shell's `log`](../operate/past.md), or [convert a backup](../operate/backups.md#restore-on-zookeeper) for these tools |
             | Windows and the `.cmd` scripts | absent |
             | `ZooKeeperServerEmbedded` and the other server classes | absent; tests can [embed Paddock](../learn/testing.md) |
 
