@@ -13,12 +13,12 @@ public enum PlantedBug {
             "elections,registers,sum,history,replicas,servers",
             new Edit(
                     Paths.RATIS + "server/impl/InlineCommit.java",
-                    "        RaftConfiguration members = server.getRaftConf();\n",
+                    "        RaftConfigurationImpl members = server.getRaftConf();\n",
                     """
                             synchronized (server) {
                                 leader.updateCommit(leader.raftLog.getFlushIndex(), leader.raftLog.getFlushIndex());
                             }
-                            RaftConfiguration members = server.getRaftConf();
+                            RaftConfigurationImpl members = server.getRaftConf();
                     """)),
     MISSING_FLUSH(
             "a server does not flush its log",
