@@ -5,8 +5,6 @@ import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.storage.PrivateFiles;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +23,6 @@ import java.util.concurrent.Future;
  * their code. After an exception, the process must end.
  */
 final class EnsembleWarmUp {
-
-    private static final int PORTS_PER_SERVER = 2;
 
     private EnsembleWarmUp() {}
 
@@ -47,9 +43,9 @@ final class EnsembleWarmUp {
      */
     static Optional<IOException> run(Path folder, int servers, Starter starter, Client client) throws IOException {
         PrivateFiles.claimFolder(folder);
-        String members = servers == 1 ? "" : members(servers);
         ExecutorService threads = Executors.newFixedThreadPool(servers, work -> new Thread(work, "trial"));
-        try {
+        try (ReservedPorts ports = new ReservedPorts()) {
+            String members = servers == 1 ? "" : members(servers, ports);
             CompletionService<PaddockServer> starts = new ExecutorCompletionService<>(threads);
             for (int id = 1; id <= servers; id++) {
                 ServerConfig config = configure(folder, id, members);
@@ -80,25 +76,12 @@ final class EnsembleWarmUp {
         }
     }
 
-    private static String members(int servers) throws IOException {
-        List<ServerSocket> ports = new ArrayList<>();
-        try {
-            StringBuilder lines = new StringBuilder();
-            for (int id = 1; id <= servers; id++) {
-                lines.append("server.").append(id).append("=127.0.0.1");
-                for (int i = 0; i < PORTS_PER_SERVER; i++) {
-                    ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                    ports.add(port);
-                    lines.append(':').append(port.getLocalPort());
-                }
-                lines.append('\n');
-            }
-            return lines.toString();
-        } finally {
-            for (ServerSocket port : ports) {
-                port.close();
-            }
+    private static String members(int servers, ReservedPorts ports) throws IOException {
+        StringBuilder lines = new StringBuilder();
+        for (int id = 1; id <= servers; id++) {
+            lines.append("server." + id + "=127.0.0.1:" + ports.next() + ":" + ports.next() + "\n");
         }
+        return lines.toString();
     }
 
     private static ServerConfig configure(Path folder, int id, String members) throws IOException, ConfigException {

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,5 +37,19 @@ class MigrationWarmUpTest {
         assertThat(failure).isPresent();
         assertThat(fatal).isEmpty();
         assertThatThrownBy(() -> impatient.run(ports.get(0))).isInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    void anotherSocketCannotTakeAPortBeforeItsServerStarts(@TempDir Path folder) {
+        EnsembleWarmUp.Starter rival = config -> {
+            int port = config.ensemble().members().get(0).raftAddress().port();
+            try (Socket socket = new Socket()) {
+                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            }
+            throw new IOException("the port was free");
+        };
+
+        assertThatThrownBy(() -> EnsembleWarmUp.run(folder.resolve("trial"), 2, rival, port -> {}))
+                .hasRootCauseInstanceOf(BindException.class);
     }
 }
