@@ -36,6 +36,9 @@ public interface ClientGate {
     /** Returns whether this server has just lost its leader and will probably have a new one in a moment. */
     boolean servesSoon();
 
+    /** Returns how long a connecting client waits for this server to apply what the client has seen. */
+    int catchUpMs();
+
     /** Returns the lease of this server. */
     ClientLease lease();
 

@@ -39,6 +39,8 @@ public final class ServerGate implements ClientGate {
     /** After this time without a leader, clients are asked to connect to another server. */
     private static final long LOOKING_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
+    private static final int CATCH_UPS_PER_TICK = 8;
+
     private final ServerConfig config;
     private final RequestPath path;
     private final ServerStatistics statistics;
@@ -241,6 +243,12 @@ public final class ServerGate implements ClientGate {
     @Override
     public KeeperExtensions keeper() {
         return keeper;
+    }
+
+    /** By default, this is half the average pause of the Java client between two servers. */
+    @Override
+    public int catchUpMs() {
+        return config.ensemble().tickTimeMs() / CATCH_UPS_PER_TICK;
     }
 
     @Override

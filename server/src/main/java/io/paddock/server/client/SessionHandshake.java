@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SessionHandshake {
 
-    /** How long a client waits until this server has applied what the client has seen. */
+    /** How long a client waits until this server has renewed its lease. */
     private static final long WAIT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientGate gate;
@@ -40,6 +40,9 @@ final class SessionHandshake {
     private boolean isCounted;
     private boolean isCatchingUp;
     private boolean isCaughtUp;
+    /** When the client last waited for a leader or a lease. That time does not count as lag. */
+    private long unservedNanos = beganNanos;
+
     private String refusal = "";
     private Optional<Refusal> cause = Optional.empty();
 
@@ -88,10 +91,12 @@ final class SessionHandshake {
         }
         boolean isReadOnly = gate.isReadOnly();
         if (!gate.isServing() && !isReadOnly) {
+            unservedNanos = System.nanoTime();
             return awaitLeader();
         }
         int timeoutMs = gate.limits().timeoutMs(hello.timeoutMs());
         if (!isReadOnly && gate.lease().standing(timeoutMs) != LeaseRule.Standing.SERVED) {
+            unservedNanos = System.nanoTime();
             return mayWait() ? Outcome.NOT_YET : refuse(LeaseCheck.LAPSED);
         }
         if (!isCounted && !isAdmitted()) {
@@ -105,7 +110,7 @@ final class SessionHandshake {
             return refuse(Refusal.BLOCKED, blocked.get().text());
         }
         // This check comes before the session moves, so a refused client keeps its old connection.
-        if (hello.lastZxidSeen() > gate.path().zxid() && !movesWithWhatItSaw(isReadOnly)) {
+        if (hello.lastZxidSeen() > gate.path().zxid()) {
             return catchUp(isReadOnly, retry);
         }
         if (isNew() && !isReadOnly && !pipeline.mayOpenSession()) {
@@ -116,15 +121,6 @@ final class SessionHandshake {
             pipeline.addIdentity(AccessPolicy.UNCHECKED);
         }
         return isReadOnly ? openReadOnly(timeoutMs) : ask(timeoutMs);
-    }
-
-    /**
-     * Returns whether the client can attach its session although this server is behind. Attaching goes through the log,
-     * so this server catches up with what the client saw on the way. A zxid of a later term is not of this ensemble.
-     */
-    private boolean movesWithWhatItSaw(boolean isReadOnly) {
-        long termSeen = hello.lastZxidSeen() >>> Integer.SIZE;
-        return !isReadOnly && !isNew() && termSeen <= gate.path().zxid() >>> Integer.SIZE;
     }
 
     private Outcome awaitLeader() {
@@ -158,7 +154,8 @@ final class SessionHandshake {
      * another ensemble.
      */
     private Outcome catchUp(boolean isReadOnly, Runnable retry) {
-        if (isReadOnly || isCaughtUp || !mayWait()) {
+        boolean isLagging = System.nanoTime() - unservedNanos > TimeUnit.MILLISECONDS.toNanos(gate.catchUpMs());
+        if (isReadOnly || isCaughtUp || isLagging) {
             return refuse(Refusal.AHEAD, hello.lastZxidSeen(), gate.path().zxid());
         }
         if (!isCatchingUp) {

@@ -18,8 +18,8 @@ enum Question {
             "Did a read after sync return old data?",
             "ZooKeeper documents that sync is not a quorum operation. It calls this situation unlikely in practice. In Paddock, a quorum confirms each sync."),
     LAGGING_REJECTS(
-            "Did the server that is behind close the connection at once?",
-            "ZooKeeper rejects such a client, which then tries another server. Paddock lets it wait."),
+            "Did the server that is behind close the connection soon?",
+            "ZooKeeper rejects such a client, which then tries another server. Paddock first tries to catch up, for an eighth of a tick."),
     HOLDER_WARNED(
             "Was each holder disconnected before the next client got its lock?",
             "ZooKeeper does not promise that: a server that is cut off can keep its clients for syncLimit ticks, whatever their timeouts. Paddock promises it to a running client. A paused one needs a fencing token."),

@@ -9,6 +9,9 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.Handshake;
+import io.paddock.cluster.wire.RawClient;
+import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,6 +82,26 @@ final class SlowLinkTest {
         assertThat(applied(follower)).isLessThan(after);
         awaitEqual();
         assertThat(follower.log()).content().doesNotContain("has fetched a snapshot");
+    }
+
+    @Test
+    void aServerThatIsBehindSendsAMovingClientOnAndLeavesItsSessionAlone() throws Exception {
+        ServerProcess leader = start(SETTINGS.withSteadyLeader(), IDS);
+        ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
+        try (RawClient first = RawClient.openSession(leader.address(), SESSION_MS)) {
+            awaitEqual();
+            throttle(follower);
+            Handshake move = Handshake.forSession(first.session(), SESSION_MS, write(leader, 1, LARGE_BYTES));
+
+            try (RawClient second = RawClient.connect(follower.address())) {
+                assertThat(second.handshake(move, Deadline.in(TIMEOUT))).isEmpty();
+            }
+
+            awaitEqual();
+            assertThat(first.call(Requests.setData(1, "/", "x"), Deadline.in(TIMEOUT))
+                            .error())
+                    .isZero();
+        }
     }
 
     @Test
