@@ -26,7 +26,7 @@ final class CompactionThrottle {
     /** Data is compacted several times, each time together with the data of the next level. */
     private static final int TIMES_WRITTEN = 16;
 
-    /** With this many files in the first level, compaction is late: from 32 on, RocksDB delays writes. */
+    /** With this many files in the first level, compaction is late. */
     private static final int FILES_MANY = 20;
 
     private static final long SPAN_NANOS = TimeUnit.SECONDS.toNanos(1);

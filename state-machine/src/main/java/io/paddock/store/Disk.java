@@ -92,6 +92,9 @@ interface Disk extends AutoCloseable {
     /** Returns the first damage that the check finds. */
     Optional<String> check(StoreCheck check);
 
+    /** Returns the delay as of the last write. Never waits or fails. */
+    WriteDelay writeDelay();
+
     /** Returns the size of the tables and memtables. */
     Footprint footprint();
 

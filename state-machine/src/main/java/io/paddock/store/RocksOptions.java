@@ -51,6 +51,8 @@ final class RocksOptions implements AutoCloseable {
     private static final int MERGE_READ_BYTES = 128 * 1024;
     private static final long MERGE_REFILL_MICROS = 10_000;
     private static final long DELAYED_BYTES_PER_SECOND = 32 * MIB;
+    private static final int LATE_FILES_MIN = 32;
+    private static final int LATE_FILES_MAX = 96;
     private static final int FAIRNESS = 10;
 
     private final List<RocksObject> owned = new ArrayList<>();
@@ -144,6 +146,10 @@ final class RocksOptions implements AutoCloseable {
     }
 
     private void setCompaction(StoreSettings settings) {
+        // Each lookup needs all files of the first level open.
+        int lateFiles = settings.openFilesMax() < 0
+                ? LATE_FILES_MAX
+                : Math.max(LATE_FILES_MIN, Math.min(LATE_FILES_MAX, settings.openFilesMax() / 2));
         options.setMaxBackgroundJobs(settings.backgroundJobs())
                 .setMaxOpenFiles(settings.openFilesMax())
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
@@ -152,10 +158,9 @@ final class RocksOptions implements AutoCloseable {
                 .setMaxBytesForLevelBase(128 * MIB)
                 // A high value, so that very many ephemerals are compacted only once, after most of them are deleted.
                 .setLevelZeroFileNumCompactionTrigger(16)
-                // Only the writer notices a delay, and passes it on through awaitRoom. A high value avoids work during
-                // bursts.
-                .setLevelZeroSlowdownWritesTrigger(32)
-                .setLevelZeroStopWritesTrigger(48)
+                // The last resort after the WriteDelay, for a server that cannot keep up with the others' clients.
+                .setLevelZeroSlowdownWritesTrigger(lateFiles)
+                .setLevelZeroStopWritesTrigger(lateFiles + lateFiles / 2)
                 // By default, the delay begins at the rate limiter's speed. That delays nothing, so writes then stop.
                 .setDelayedWriteRate(DELAYED_BYTES_PER_SECOND)
                 .setBytesPerSync(MIB)

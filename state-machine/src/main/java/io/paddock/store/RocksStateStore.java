@@ -37,6 +37,7 @@ final class RocksStateStore implements Disk {
     private final Position opened;
     private final ZnodeCodec znodeCodec = new ZnodeCodec();
     private final CompactionThrottle compactionThrottle = new CompactionThrottle(System.nanoTime());
+    private volatile WriteDelay writeDelay = WriteDelay.NONE;
     private final CloseGuard guard;
     private final Set<RocksFrozenTree> frozen = ConcurrentHashMap.newKeySet();
     private final IntegrityChecker checker;
@@ -341,7 +342,15 @@ final class RocksStateStore implements Disk {
 
     private void paceMerging(int written) throws RocksDBException {
         int files = Integer.parseInt(database.getProperty("rocksdb.num-files-at-level0"));
-        options.pace(compactionThrottle.afterWriting(written, files, System.nanoTime()));
+        long now = System.nanoTime();
+        long pace = compactionThrottle.afterWriting(written, files, now);
+        writeDelay = WriteDelay.of(database.getProperty("rocksdb.levelstats"), now);
+        options.pace(writeDelay.isNear() ? CompactionThrottle.FASTEST : pace);
+    }
+
+    @Override
+    public WriteDelay writeDelay() {
+        return writeDelay;
     }
 
     /**

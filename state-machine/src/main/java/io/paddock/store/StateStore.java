@@ -83,6 +83,9 @@ public interface StateStore extends AutoCloseable {
     /** Waits while too many published changes are not written. Only for the apply thread, without a lock. */
     void awaitRoom();
 
+    /** Returns how long a client must wait after writing, which is 0 while compactions keep up. Any thread; never waits or fails. */
+    double delayMsPerByte();
+
     /**
      * Creates a znode, or replaces it and its data. If a transaction deletes a znode and creates it again, this may be
      * published as a replacement.

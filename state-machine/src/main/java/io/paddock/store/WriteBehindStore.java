@@ -332,6 +332,12 @@ public final class WriteBehindStore implements StateStore {
     }
 
     @Override
+    public double delayMsPerByte() {
+        WriteDelay delay = disk.writeDelay();
+        return delay.isNear() ? delay.msPerByte(System.nanoTime()) : 0;
+    }
+
+    @Override
     public Footprint footprint() {
         Footprint written = disk.footprint();
         return new Footprint(written.tableBytes(), written.unflushedBytes() + chain.unwrittenBytes());

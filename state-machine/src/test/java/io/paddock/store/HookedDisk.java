@@ -132,6 +132,11 @@ final class HookedDisk implements Disk {
     }
 
     @Override
+    public WriteDelay writeDelay() {
+        return disk.writeDelay();
+    }
+
+    @Override
     public Footprint footprint() {
         return disk.footprint();
     }

@@ -296,6 +296,11 @@ public final class InMemoryStateStore implements StateStore {
     }
 
     @Override
+    public double delayMsPerByte() {
+        return 0;
+    }
+
+    @Override
     public Footprint footprint() {
         return new Footprint(0, 0);
     }

@@ -239,7 +239,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             return false;
         }
         int taken = pipeline.take(traffic.throttler().throttled(arrived, dialect));
-        arrived.subList(0, taken).clear();
+        List<PendingRequest> dispatched = arrived.subList(0, taken);
+        flow.pauseAfter(dispatched);
+        dispatched.clear();
         flow.pauseIfServerIsFull();
         return arrived.isEmpty() && !flow.isPaused();
     }

@@ -1,5 +1,8 @@
 package io.paddock.server.client;
 
+import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.PendingRequest;
+import java.util.List;
 import io.netty.channel.Channel;
 import io.paddock.server.request.pipeline.RequestPipeline;
 
@@ -9,6 +12,7 @@ final class FlowControl {
     static final int SHARE_STEP_BYTES = 16 << 10;
 
     private static final int RETRY_MS = 5;
+    private static final int PAUSES_PER_TIMEOUT = 6;
 
     /** While no requests are taken, this much is still read, so that the server notices pings. */
     private static final int UNREAD_BYTES_MAX = 64 << 10;
@@ -62,6 +66,22 @@ final class FlowControl {
         if (pipeline.waiting() > 0
                 && gate.path().outstandingWrites() > gate.limits().outstandingMax()) {
             pause(RETRY_MS);
+        }
+    }
+
+    /** Pauses after these requests if the store is behind, but never so long that the client misses its pings. */
+    void pauseAfter(List<PendingRequest> taken) {
+        double msPerByte = gate.path().delayMsPerByte();
+        if (msPerByte == 0) {
+            return;
+        }
+        long bytes = taken.stream()
+                .filter(request -> request.call() instanceof Call.Write)
+                .mapToLong(PendingRequest::bytes)
+                .sum();
+        long pauseMs = Math.min((long) (bytes * msPerByte), pipeline.timeoutMs() / PAUSES_PER_TIMEOUT);
+        if (pauseMs > 0) {
+            pause(pauseMs);
         }
     }
 

@@ -30,6 +30,11 @@ public final class RequestPath {
         return parts.batcher().outstanding();
     }
 
+    /** Returns how long a client must wait after writing, so that the store keeps up. */
+    public double delayMsPerByte() {
+        return parts.state().store().delayMsPerByte();
+    }
+
     /** Returns the last published zxid, or the previous one. */
     public long zxid() {
         return parts.state().zxid();
