@@ -32,6 +32,9 @@ public record ProcessLimits(long fileDescriptors, long openAtStart, long threads
 
     private static final int AMPLE_PARTS = 16;
     private static final int STORE_FILES_MIN = 40;
+    private static final int SCRATCH_FILES_MIN = 32;
+    /** These descriptors stay for the log, transfers and checks. */
+    private static final int OTHER_FILES = 256;
 
     private static final Path CONTAINER_LIMIT = Path.of("/sys/fs/cgroup/pids.max");
     private static final Path SYSTEM_LIMITS = Path.of("/proc/self/limits");
@@ -84,6 +87,11 @@ public record ProcessLimits(long fileDescriptors, long openAtStart, long threads
     /** Returns how many files the store may keep open. It closes files when it needs more. */
     public int storeFilesMax() {
         return (int) Math.min(Integer.MAX_VALUE, Math.max(STORE_FILES_MIN, ownFiles() / 2));
+    }
+
+    /** Returns the same for the store that replays the past. Opening a table costs far more than a lookup in it. */
+    public int scratchFilesMax() {
+        return Math.max(SCRATCH_FILES_MIN, storeFilesMax() - OTHER_FILES);
     }
 
     /** Returns how many client connections leave enough file descriptors for log and store. */

@@ -20,6 +20,16 @@ class ProcessLimitsTest {
         assertThat(open + connections + storeFiles).isLessThan(fileDescriptors);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1024,32", "20000,768"})
+    void aReplayOfThePastKeepsItsTablesOpenWithinTheReserve(long fileDescriptors, int scratchFiles) {
+        ProcessLimits limits = new ProcessLimits(fileDescriptors, 130, 1000, HEAP, HEAP);
+
+        assertThat(limits.scratchFilesMax()).isEqualTo(scratchFiles);
+        assertThat(130L + limits.connectionsMax() + limits.storeFilesMax() + scratchFiles)
+                .isLessThan(fileDescriptors);
+    }
+
     @Test
     void withoutALimitNoConnectionIsRefused() {
         ProcessLimits limits = new ProcessLimits(ProcessLimits.UNLIMITED, 0, ProcessLimits.UNLIMITED, HEAP, HEAP);

@@ -10,6 +10,7 @@ import io.paddock.raft.DurableFiles;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.ReplicatedState;
+import io.paddock.server.process.ProcessLimits;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.session.SessionTable;
 import io.paddock.store.Position;
@@ -30,7 +31,6 @@ import org.slf4j.helpers.NOPLogger;
 
 /** Applies old entries again, to a store that nothing else uses. Owned by one thread. */
 public final class LogReplayer implements ReplicatedState, AutoCloseable {
-    private static final int OPEN_FILES_MAX = 32;
     private static final long ROCKS_BYTES = 8 << 20;
 
     private final DataDirectory work;
@@ -91,7 +91,7 @@ public final class LogReplayer implements ReplicatedState, AutoCloseable {
             throws IOException {
         StoreSettings filling = StateOpener.filling();
         StoreSettings small = filling.withRocks(ROCKS_BYTES, ROCKS_BYTES, filling.flushMsMax())
-                .withOpenFiles(OPEN_FILES_MAX);
+                .withOpenFiles(ProcessLimits.ofThisProcess().scratchFilesMax());
         CompletableFuture<Throwable> failure = new CompletableFuture<>();
         return new LogReplayer(
                 data,
