@@ -1,7 +1,9 @@
 package io.paddock.shell.file;
 
+import io.paddock.backupfile.SyncingOutput;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -103,7 +105,7 @@ public final class TargetFile {
         // Ctrl-C ends a single command without running its finally blocks.
         unfinished.toFile().deleteOnExit();
         try {
-            try (OutputStream out = Files.newOutputStream(unfinished, StandardOpenOption.WRITE)) {
+            try (OutputStream out = new SyncingOutput(FileChannel.open(unfinished, StandardOpenOption.WRITE))) {
                 contents.writeTo(out);
             }
             OwnerOnlyFiles.force(unfinished);

@@ -5,12 +5,12 @@ import io.paddock.backupfile.BackupReader;
 import io.paddock.backupfile.BackupWriter;
 import io.paddock.backupfile.InvalidBackupException;
 import io.paddock.backupfile.ReadingRules;
+import io.paddock.backupfile.SyncingOutput;
 import io.paddock.path.ZnodePath;
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.storage.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,14 +22,10 @@ import java.nio.file.Path;
 final class BackupFile implements AutoCloseable {
 
     static final String UNFINISHED = ".part";
-    /** One large fsync at the end would delay those of the Raft log. */
-    private static final long FSYNC_BYTES = 4 << 20;
-
     private final Path target;
     private final Path unfinished;
     private final FileChannel file;
     private final BackupWriter writer;
-    private long syncedBytes;
 
     /**
      * Begins a file that only its owner can read.
@@ -40,16 +36,12 @@ final class BackupFile implements AutoCloseable {
         this.target = target;
         this.unfinished = target.resolveSibling(target.getFileName() + UNFINISHED);
         this.file = PrivateFiles.create(unfinished);
-        this.writer = new BackupWriter(Channels.newOutputStream(file), description);
+        this.writer = new BackupWriter(new SyncingOutput(file), description);
     }
 
     /** Adds encoded znodes. */
     void add(byte[] part) throws IOException {
         writer.add(part);
-        if (file.position() - syncedBytes >= FSYNC_BYTES) {
-            file.force(false);
-            syncedBytes = file.position();
-        }
     }
 
     /**

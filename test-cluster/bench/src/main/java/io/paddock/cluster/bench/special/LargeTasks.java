@@ -105,19 +105,12 @@ final class LargeTasks {
         mark(server, EARLIER);
         double seconds = shell.seconds(address(server), "snapshot", "save", backup.toString());
         plan.progress().printf(Locale.ROOT, "    the backup has %.0f MB%n", JvmProbe.filesMib(backup));
-        if (!plan.large().steps().contains(LargeStep.RESTORE)) {
-            Files.delete(backup);
-        }
         return seconds;
     }
 
     private double restore(int server) throws IOException, InterruptedException {
         mark(server, LATER);
-        try {
-            return shell.seconds(address(server), "snapshot", "restore", backup.toString(), "--yes");
-        } finally {
-            Files.delete(backup);
-        }
+        return shell.seconds(address(server), "snapshot", "restore", backup.toString(), "--yes");
     }
 
     /** Reads samples from each server whose store the step has replaced. */
