@@ -1,8 +1,8 @@
 package io.paddock.store;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * How long a client must wait after its writes, so that compactions keep up. RocksDB's own delay would hold up the log's
@@ -18,12 +18,15 @@ record WriteDelay(long waitingMib, long measuredNanos) {
     static final WriteDelay NONE = new WriteDelay(0, 0);
 
     private static final Pattern FIRST_LEVEL = Pattern.compile("(?m)^ *0 +\\d+ +(\\d+)$");
+    /** No setting: only tests pretend a backlog, which would take gigabytes of writes. */
+    private static final long ADDED_MIB = Long.getLong("io.paddock.addedBacklogMib", 0);
+
     private static final long NEAR_MIB = 192;
     private static final long FIRST_MIB = 256;
     private static final double MIB_PER_DOUBLING = 32;
     private static final double FIRST_BYTES_PER_MS = 50_000;
-    /** An ordinary write of 1 KB waits 20 ms at most. */
-    private static final double BYTES_PER_MS_MIN = 50;
+    /** An ordinary write of 1 KB waits 5 ms at most. */
+    private static final double BYTES_PER_MS_MIN = 200;
     /** Only a write measures again, while compactions continue without one. */
     private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -33,7 +36,7 @@ record WriteDelay(long waitingMib, long measuredNanos) {
         if (!line.find()) {
             throw new StoreException("expected the size of the first level but RocksDB reports " + levels);
         }
-        return new WriteDelay(Long.parseLong(line.group(1)), nowNanos);
+        return new WriteDelay(Long.parseLong(line.group(1)) + ADDED_MIB, nowNanos);
     }
 
     /** Returns whether clients wait now or soon. Compactions must then run at full speed. */

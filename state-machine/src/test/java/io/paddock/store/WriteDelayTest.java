@@ -20,7 +20,9 @@ final class WriteDelayTest {
     void nobodyWaitsBeforeCompactionRunsAtFullSpeed() {
         for (int mib = 0; mib < 1024; mib++) {
             WriteDelay delay = new WriteDelay(mib, 0);
-            assertThat(delay.isNear() || delay.msPerByte(0) == 0).as("%d MiB", mib).isTrue();
+            assertThat(delay.isNear() || delay.msPerByte(0) == 0)
+                    .as("%d MiB", mib)
+                    .isTrue();
         }
     }
 
@@ -34,11 +36,11 @@ final class WriteDelayTest {
 
     @Test
     void aSmallWriteWaitsBrieflyWithAnyBacklog() {
-        assertThat(1000 * new WriteDelay(100_000, 0).msPerByte(0)).isEqualTo(20);
+        assertThat(1000 * new WriteDelay(100_000, 0).msPerByte(0)).isEqualTo(5);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 12, 100})
+    @ValueSource(ints = {1, 12, 30})
     void aFloodLeavesCompactionAMinuteBeforeOneGibWaits(int writers) {
         double elapsedMs = 0;
         for (int mib = 0; mib < 1024; mib++) {

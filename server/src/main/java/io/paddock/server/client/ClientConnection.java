@@ -355,6 +355,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (isLimited && !isWithinLimit(length)) {
             return false;
         }
+        // Memory for an incomplete request would stay reserved during the pause that follows.
+        if (!arrived.isEmpty() && !frames.hasFrame(length) && flow.delaysWrites()) {
+            hasMore = true;
+            return false;
+        }
         if (!memory.isHeldFor(length) || !frames.hasFrame(length)) {
             return false;
         }

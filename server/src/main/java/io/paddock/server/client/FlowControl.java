@@ -1,10 +1,11 @@
 package io.paddock.server.client;
 
-import io.paddock.server.request.wire.Call;
-import io.paddock.server.request.PendingRequest;
-import java.util.List;
 import io.netty.channel.Channel;
+import io.paddock.server.metrics.Counter;
+import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.pipeline.RequestPipeline;
+import io.paddock.server.request.wire.Call;
+import java.util.List;
 
 /** Decides when a connection reads from its socket, and when it pauses. Owned by the event loop of the connection. */
 final class FlowControl {
@@ -13,6 +14,8 @@ final class FlowControl {
 
     private static final int RETRY_MS = 5;
     private static final int PAUSES_PER_TIMEOUT = 6;
+    /** Clients wait only briefly for the reply when they close their session. */
+    private static final int DELAY_MS_MAX = 1_000;
 
     /** While no requests are taken, this much is still read, so that the server notices pings. */
     private static final int UNREAD_BYTES_MAX = 64 << 10;
@@ -25,6 +28,7 @@ final class FlowControl {
     private final Channel channel;
     private final Runnable afterPause;
 
+    private double owedMs;
     private boolean isPaused;
     private boolean isLimited;
     private boolean isReading = true;
@@ -69,9 +73,19 @@ final class FlowControl {
         }
     }
 
+    /** Returns whether the store is so far behind that writes cause pauses. */
+    boolean delaysWrites() {
+        return delayMsPerByte() > 0;
+    }
+
+    /** A limited client has its rate already. Its pauses are no signs of life, so more of them would end its session. */
+    private double delayMsPerByte() {
+        return isLimited ? 0 : gate.path().delayMsPerByte();
+    }
+
     /** Pauses after these requests if the store is behind, but never so long that the client misses its pings. */
     void pauseAfter(List<PendingRequest> taken) {
-        double msPerByte = gate.path().delayMsPerByte();
+        double msPerByte = delayMsPerByte();
         if (msPerByte == 0) {
             return;
         }
@@ -79,8 +93,11 @@ final class FlowControl {
                 .filter(request -> request.call() instanceof Call.Write)
                 .mapToLong(PendingRequest::bytes)
                 .sum();
-        long pauseMs = Math.min((long) (bytes * msPerByte), pipeline.timeoutMs() / PAUSES_PER_TIMEOUT);
+        owedMs += bytes * msPerByte;
+        long pauseMs = Math.min((long) owedMs, Math.min(DELAY_MS_MAX, pipeline.timeoutMs() / PAUSES_PER_TIMEOUT));
         if (pauseMs > 0) {
+            owedMs = 0;
+            gate.statistics().count(Counter.WRITERS_DELAYED);
             pause(pauseMs);
         }
     }

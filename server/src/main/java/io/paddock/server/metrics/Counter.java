@@ -101,7 +101,9 @@ public enum Counter {
     /** Watches refused because clients hold as much memory as they may. */
     WATCHES_REJECTED,
     /** Bytes of watch events. */
-    WATCH_BYTES;
+    WATCH_BYTES,
+    /** Pauses of clients that wrote faster than the store compacts. */
+    WRITERS_DELAYED;
 
     /** The key in {@code mntr}, without {@code zk_}. */
     public String key() {

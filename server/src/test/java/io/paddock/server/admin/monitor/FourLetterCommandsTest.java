@@ -222,7 +222,8 @@ class FourLetterCommandsTest {
                         "zk_long_replies_rejected",
                         "zk_long_requests_delayed",
                         "zk_store_cache_bytes",
-                        "zk_watches_rejected");
+                        "zk_watches_rejected",
+                        "zk_writers_delayed");
     }
 
     @Test

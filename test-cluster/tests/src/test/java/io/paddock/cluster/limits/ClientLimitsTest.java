@@ -17,6 +17,7 @@ import io.paddock.cluster.wire.WireWriter;
 import io.paddock.cluster.wire.Xid;
 import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.shell.EmbeddedShell;
+import java.io.IOException;
 import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -236,6 +237,37 @@ final class ClientLimitsTest {
                 assertThat(gone.await(1, TimeUnit.MINUTES)).isTrue();
             }
         }
+    }
+
+    @Test
+    void aStoreThatIsBehindDelaysWritersButNeitherReadersNorSlowedClients() throws Exception {
+        try (LocalEnsemble behind = LocalEnsemble.start(
+                EnsembleSettings.of(ServerKind.PADDOCK, 1).withJvmArgument("-Dio.paddock.addedBacklogMib=600"))) {
+            ServerProcess server = behind.server(1);
+            new EmbeddedShell(behind.connectString(), "").run("-c", "limit slow digest:shop --rate 100");
+            List<Request> writes = IntStream.range(1, 4)
+                    .mapToObj(xid -> Requests.setData(xid, "/", "x".repeat(50_000)))
+                    .toList();
+            try (RawClient free = logIn(server, "free", TIMEOUT_MS);
+                    RawClient slowed = logIn(server, "shop", TIMEOUT_MS)) {
+                long before = writersDelayed(server);
+                Deadline deadline = soon();
+                while (writersDelayed(server) == before && !deadline.hasPassed()) {
+                    assertThat(free.callAll(writes)).allMatch(reply -> reply.error() == 0);
+                }
+                free.call(Requests.getData(4, "/"), soon());
+                long delayed = writersDelayed(server);
+
+                assertThat(slowed.callAll(writes)).allMatch(reply -> reply.error() == 0);
+                free.call(Requests.exists(5, "/" + "p".repeat(1000)), soon());
+
+                assertThat(writersDelayed(server)).isEqualTo(delayed).isGreaterThan(before);
+            }
+        }
+    }
+
+    private static long writersDelayed(ServerProcess server) throws IOException {
+        return Long.parseLong(server.words().monitor().getOrDefault("zk_writers_delayed", "0"));
     }
 
     @Test
