@@ -95,6 +95,10 @@ final class LaggingServerTest {
                 // While the follower fetches a snapshot, the leader takes the next one and purges its log.
                 writeAll(client.zookeeper(), random, pause);
                 writeAll(client.zookeeper(), random, pause);
+                // One pause interrupts a transfer. With more, a slow machine would never let the follower finish it.
+                if (pause % 2 == 0) {
+                    FaultTrial.assertEqualDigests(ensemble);
+                }
             }
 
             follower.awaitServing(soon());
