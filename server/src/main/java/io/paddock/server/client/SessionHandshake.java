@@ -155,7 +155,7 @@ final class SessionHandshake {
      */
     private Outcome catchUp(boolean isReadOnly, Runnable retry) {
         boolean isLagging = System.nanoTime() - unservedNanos > TimeUnit.MILLISECONDS.toNanos(gate.catchUpMs());
-        if (isReadOnly || isCaughtUp || isLagging) {
+        if (isReadOnly || isCaughtUp || (isCatchingUp && isLagging)) {
             return refuse(Refusal.AHEAD, hello.lastZxidSeen(), gate.path().zxid());
         }
         if (!isCatchingUp) {

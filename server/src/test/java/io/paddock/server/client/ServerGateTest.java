@@ -140,15 +140,19 @@ class ServerGateTest {
         leadership.ready(1);
         long session = server.makeSession();
         long seen = server.path().zxid() + 1;
-        server.batcher().add(ServerRequester.write(new Owner(ID, 0), new Command.Sync(), outcome -> {}));
+        server.batcher()
+                .add(ServerRequester.write(new Owner(ID, 0), new Command.SetData("/", Bytes.EMPTY, -1), outcome -> {}));
 
         EmbeddedChannel channel = new EmbeddedChannel(new ClientConnection(gate));
         channel.writeInbound(handshake(seen, session, OneServer.password(session)));
+        server.applyNext();
         channel.runPendingTasks();
         server.applyNext();
         channel.runPendingTasks();
 
-        assertThat(channel.<ByteBuf>readOutbound()).isNotNull();
+        assertThat(server.path().zxid()).isEqualTo(seen);
+        assertThat(sentBytes(channel)).isPositive();
+        assertThat(channel.isOpen()).isTrue();
     }
 
     /** Between two turns, the event loop looks at its other connections. */
