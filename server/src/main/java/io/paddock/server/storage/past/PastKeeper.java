@@ -78,8 +78,8 @@ public final class PastKeeper implements AutoCloseable {
         List<Base> kept = PastFiles.kept(files.data());
         boolean isAhead = kept.stream().anyMatch(base -> base.index() > applied);
         // An operator has moved the log to another dataLogDir, or deleted only the past there.
-        boolean lacksLog = kept.stream().anyMatch(base -> !base.isEmpty())
-                && files.log().keptSegments().isEmpty();
+        // A single base needs no segment, and has none if it is a snapshot from another server.
+        boolean lacksLog = kept.size() > 1 && files.log().keptSegments().isEmpty();
         if (!settings.isOn() || isAhead || lacksLog || files.log().firstLive().isEmpty()) {
             PastFiles.delete(files.data());
             if (settings.isOn() && kept.stream().anyMatch(base -> !base.isEmpty())) {

@@ -176,6 +176,20 @@ final class PastKeeperTest {
     }
 
     @Test
+    void aRestartKeepsAPastThatBeginsWithAnInstalledSnapshot() throws IOException {
+        purge();
+        nowMs = HOUR_MS;
+        start(ROOMY);
+        keeper.keep(directory.resolve("checkpoint"), new Position(1, 9, 9, nowMs, 0, 0, 0));
+
+        start(ROOMY);
+        keeper.logChanged();
+
+        assertThat(bases()).containsExactly(9L);
+        assertThat(keeper.isCut()).isFalse();
+    }
+
+    @Test
     void aSegmentIsLinkedAgainInACopyOfTheDirectory() throws IOException {
         start(ROOMY);
         keeper.keep(directory.resolve("checkpoint"), new Position(1, 3, 3, 1, 0, 0, 0));
