@@ -46,6 +46,11 @@ choose_compiler() {
   if [[ " $* " == *" snapshot "* ]]; then COMPILER_LEVEL=4; fi
 }
 
+# Whether the class archive $1 fits JAR and this build of Java, which would otherwise ignore it.
+is_shell_archived() {
+  [ -f "$1" ] && [ ! "$JAR" -nt "$1" ] && [ -r "$1.jvm" ] && [ "$(<"$1.jvm")" = "$JAVA_UPDATE" ]
+}
+
 # Sets SHELL_COMMAND, an array: everything up to the main class, which callers append. The arguments are options for Java.
 shell_command() {
   local file class_path archive=${PADDOCK_SHELL_ARCHIVE:-$SHELL_TARGET/shell.jsa}
@@ -57,13 +62,16 @@ shell_command() {
   done
   # Start-up counts for scripts: the quick compiler alone, the small collector, classes from an archive.
   DEFAULT_OPTIONS=("-XX:TieredStopAtLevel=$COMPILER_LEVEL" -XX:+UseSerialGC -Xshare:auto -Xlog:disable -Xlog:all=off -Djdk.console=java.base)
-  if { [ ! -f "$archive" ] || [ "$JAR" -nt "$archive" ]; } && [ -w "$(dirname "$archive")" ]; then
+  if ! is_shell_archived "$archive" && [ -w "$(dirname "$archive")" ]; then
     # The first run writes the archive under another name and renames it, because two runs may do so at once.
     split_options ''
     choose_options
     "$JAVA" "${JAVA_OPTIONS[@]}" -XX:ArchiveClassesAtExit="$archive.$$" -cp "$class_path" \
       io.paddock.shell.ShellWarmUp </dev/null >/dev/null 2>&1 || true
-    if [ -f "$archive.$$" ]; then mv -f "$archive.$$" "$archive"; fi
+    if [ -f "$archive.$$" ]; then
+      mv -f "$archive.$$" "$archive"
+      printf '%s\n' "$JAVA_UPDATE" >"$archive.$$" && mv -f "$archive.$$" "$archive.jvm"
+    fi
   fi
   if [ -f "$archive" ]; then DEFAULT_OPTIONS+=("-XX:SharedArchiveFile=$archive"); fi
   split_options "$@"

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -43,11 +44,24 @@ class StartScriptTest {
         assertThat(folder.resolve("jdk/bin/java.arguments")).content().contains(" --enable-native-access=ALL-UNNAMED ");
     }
 
+    @Test
+    void theClassesAreArchivedAgainOnlyAfterAnUpdateOfJava() throws Exception {
+        Path archivings = folder.resolve("jdk/bin/java.archivings");
+        start("C.UTF-8", "17.0.1");
+        start("C.UTF-8", "17.0.1");
+        assertThat(Files.readAllLines(archivings)).hasSize(1);
+
+        start("C.UTF-8", "17.0.2");
+
+        assertThat(Files.readAllLines(archivings)).hasSize(2);
+    }
+
     private String start(String locale) throws IOException {
         return start(locale, "17.0.1");
     }
 
-    private String start(String locale, String javaVersion) throws IOException {
+    @BeforeEach
+    void install() throws IOException {
         Path home = folder.resolve("home");
         for (String script : List.of("shell.sh", "paddock-env.sh", "paddock-client.sh", "paddock-options.sh")) {
             Path copy = Files.createDirectories(home.resolve("bin")).resolve(script);
@@ -56,11 +70,22 @@ class StartScriptTest {
         Files.createDirectories(home.resolve("shell/target/lib"));
         Files.createFile(home.resolve("shell/target/paddock-shell-0.jar"));
         Path java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\necho \"$@\" >\"$0.arguments\"\necho \"Java of JAVA_HOME, $LC_ALL\"\n");
+        Files.writeString(java, """
+                #!/bin/sh
+                echo "$@" >"$0.arguments"
+                for word; do
+                  case $word in -XX:ArchiveClassesAtExit=*) echo classes | tee "${word#*=}" >>"$0.archivings" ;; esac
+                done
+                echo "Java of JAVA_HOME, $LC_ALL"
+                """);
         assertThat(java.toFile().setExecutable(true)).isTrue();
+    }
+
+    private String start(String locale, String javaVersion) throws IOException {
         Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"" + javaVersion + "\"\n");
 
-        ProcessBuilder builder = new ProcessBuilder(home.resolve("bin/shell.sh").toString(), "ls", "/");
+        ProcessBuilder builder =
+                new ProcessBuilder(folder.resolve("home/bin/shell.sh").toString(), "ls", "/");
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
         builder.environment().put("LC_ALL", locale);
         builder.environment().put("CLIENT_JVMFLAGS", "-Da=b -Dc=d");
