@@ -68,6 +68,14 @@ find_jar() {
   [ -n "$JAR" ]
 }
 
+# Call before a build. Maven writes into existing jars, which would break a running server or shell: they keep the originals.
+detach_jars() {
+  local file
+  for file in "$PADDOCK_ROOT"/{server,shell}/target/{,lib/}paddock-*.jar; do
+    if [ -f "$file" ]; then cp -p "$file" "$file.$$" && mv -f "$file.$$" "$file"; fi
+  done
+}
+
 # Java decodes arguments, variables and file names with the locale, so an ASCII locale would damage other characters. In such
 # a locale an umlaut counts as two characters, and neither is a letter. On macOS Java always uses UTF-8.
 use_utf8() {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of {@code bin}, with a small program in the place of the server. */
 @EnabledOnOs(OS.LINUX)
@@ -320,13 +321,14 @@ class StartScriptsTest {
         assertThat(found.text()).startsWith("Paddock needs Java 17 or newer, but found 11 in " + java.toRealPath());
     }
 
-    @Test
-    void aBuildLeavesTheJarOfARunningServerAlone() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"start-server.sh", "compare", "bench", "soak", "jmh"})
+    void aBuildLeavesTheJarOfARunningServerAlone(String script) throws Exception {
         Path jar = installation.script("../server/target/paddock-server-0.jar").normalize();
         Path openInServer = Files.createLink(folder.resolve("open.jar"), jar);
         byte[] before = Files.readAllBytes(jar);
 
-        buildWith("printf 'a new build' >server/target/paddock-server-0.jar");
+        buildWith(script, "printf 'a new build' >server/target/paddock-server-0.jar");
 
         assertThat(jar).hasContent("a new build");
         assertThat(Files.readAllBytes(openInServer)).isEqualTo(before);
@@ -342,8 +344,12 @@ class StartScriptsTest {
         assertThat(Files.readAllBytes(jar)).isEqualTo(before);
     }
 
-    /** Changes a source, and lets the start script build with this command in the place of Maven. */
     private void buildWith(String command) throws Exception {
+        buildWith("start-server.sh", command);
+    }
+
+    /** Changes a source, and lets a script build with this command in the place of Maven. */
+    private void buildWith(String script, String command) throws Exception {
         Path pom = Files.writeString(installation.script("../pom.xml").normalize(), "newer than the jar");
         // Files that are written within a few milliseconds have the same time.
         Files.setLastModifiedTime(pom, FileTime.from(Instant.now().plusSeconds(2)));
@@ -353,7 +359,7 @@ class StartScriptsTest {
         installation.runProgram(
                 Path.of("env"),
                 "PATH=" + maven.getParent() + File.pathSeparator + System.getenv("PATH"),
-                installation.script("start-server.sh").toString(),
+                installation.script(script).toString(),
                 "--prepare");
     }
 
