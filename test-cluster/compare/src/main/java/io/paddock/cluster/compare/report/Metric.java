@@ -8,7 +8,6 @@ public enum Metric {
     RESTART("restart time ms", "A restarted server serves sooner", 500),
     STALE_AGE("stale age ms", "Fresher reads", 500),
     LOCK_MARGIN("lock margin ms", "Larger lock margin", 500),
-    LOST_LOCKS("lost locks", "Fewer lost locks", 0),
     EXPIRED_SESSIONS("expired sessions", "Fewer expired sessions", 0),
     LOST_CONNECTIONS("lost connections", "Fewer lost connections", 3);
 

@@ -48,7 +48,8 @@ public record Report(String title, Map<String, String> facts, List<Section> sect
     boolean isBetter(Section section, Side side, String column) {
         return advantages(section)
                 .anyMatch(each -> each.system().equals(side.system())
-                        && each.metric().column().equals(column));
+                        && each.metric().column().equals(column)
+                        && Long.valueOf(each.own()).equals(side.measurements().get(column)));
     }
 
     long count(Verdict verdict) {

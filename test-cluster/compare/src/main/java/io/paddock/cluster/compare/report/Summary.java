@@ -2,7 +2,9 @@ package io.paddock.cluster.compare.report;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,7 +38,7 @@ final class Summary {
     }
 
     private Statement guarantees() {
-        List<String> details = new ArrayList<>();
+        List<String> details = new ArrayList<>(overlaps());
         for (Verdict verdict : List.of(Verdict.NOT_REACHED, Verdict.SKIPPED)) {
             if (report.count(verdict) > 0) {
                 details.add("No result (" + verdict.title() + "): "
@@ -59,6 +61,23 @@ final class Summary {
                         ? "No scenario has a result."
                         : "Both systems kept their guarantees in " + scenarios(kept) + ".",
                 details);
+    }
+
+    /** Two holders break no guarantee of ZooKeeper, but a reader would expect that they do. */
+    private List<String> overlaps() {
+        Map<String, List<String>> bySystem = new LinkedHashMap<>();
+        for (Section section : report.sections()) {
+            for (Side side : section.sides()) {
+                if (section.isComparable() && side.margins().stream().anyMatch(Margin::isNegative)) {
+                    bySystem.computeIfAbsent(side.system(), system -> new ArrayList<>())
+                            .add(section.name());
+                }
+            }
+        }
+        return bySystem.entrySet().stream()
+                .map(each -> each.getKey() + " promises no lock margin, and a lock had two holders in "
+                        + String.join(", ", each.getValue()) + ".")
+                .toList();
     }
 
     private Stream<Section> sections(Verdict verdict) {

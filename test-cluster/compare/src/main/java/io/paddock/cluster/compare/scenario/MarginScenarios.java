@@ -151,7 +151,7 @@ final class MarginScenarios {
     }
 
     void blockPort() throws IOException, InterruptedException {
-        scene.fault("the second port is blocked between server " + server + " and the others", () -> {
+        scene.fault("the peer port is blocked between server " + server + " and the others", () -> {
             scene.journal().step("the port is open again");
             network.unblockPortOn(ways, Endpoint.Port.SECOND);
         });

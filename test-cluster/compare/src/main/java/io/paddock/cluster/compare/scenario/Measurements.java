@@ -53,14 +53,12 @@ final class Measurements {
         numbers.put("uncertain writes", (long) uncertain.size());
         numbers.put("stale reads", (long) stale.size());
         numbers.put(Metric.LOST_CONNECTIONS.column(), (long) disconnected.size());
-        numbers.put(Metric.EXPIRED_SESSIONS.column(), (long) expired.size());
-        if (!journal.margins().isEmpty()) {
-            long[] margins = journal.margins().stream()
-                    .flatMapToLong(margin -> margin.ms().stream())
-                    .toArray();
-            Arrays.stream(margins).min().ifPresent(ms -> numbers.put(Metric.LOCK_MARGIN.column(), ms));
-            numbers.put(Metric.LOST_LOCKS.column(), (long) margins.length);
-        }
+        long[] margins = journal.margins().stream()
+                .flatMapToLong(margin -> margin.ms().stream())
+                .toArray();
+        // A lock has a margin only if its holder's session has expired.
+        numbers.put(Metric.EXPIRED_SESSIONS.column(), (long) expired.size() + margins.length);
+        Arrays.stream(margins).min().ifPresent(ms -> numbers.put(Metric.LOCK_MARGIN.column(), ms));
 
         List<Mark> timeline = new ArrayList<>(journal.marks());
         timeline.addAll(bars("writes", Mark.Kind.ACKNOWLEDGED, acknowledged));

@@ -42,7 +42,7 @@ public record Scenario(String name, String description, OptionalLong schedule, S
                     MarginScenarios.atFollower(MarginScenarios::flap)),
             of(
                     "lock-blocked-port",
-                    "Holders of locks are at a follower, and the second port is blocked between it and the other servers.",
+                    "Holders of locks are at a follower, and the peer port is blocked between it and the other servers.",
                     MarginScenarios.atFollower(MarginScenarios::blockPort)));
 
     /** The other scenarios that run by default. */

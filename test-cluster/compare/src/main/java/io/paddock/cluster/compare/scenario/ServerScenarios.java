@@ -144,7 +144,7 @@ final class ServerScenarios {
     static void blockPort(Scene scene) throws IOException, InterruptedException {
         Probe client = scene.probe(scene.follower());
         Network network = scene.servers().network();
-        scene.fault("the second port of server " + scene.leader() + " is blocked", () -> {
+        scene.fault("the peer port of server " + scene.leader() + " is blocked", () -> {
             scene.journal().step("the port is open again");
             network.unblockPort(scene.leader(), Endpoint.Port.SECOND);
         });

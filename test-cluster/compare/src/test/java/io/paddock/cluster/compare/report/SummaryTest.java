@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,27 @@ final class SummaryTest {
 
         assertThat(List.of(TerminalReport.of(report), HtmlReport.of(report), JsonReport.of(report)))
                 .allMatch(text -> text.contains("look here"));
+    }
+
+    @Test
+    void lockMarginsAreComparedForEachTimeoutAndTwoHoldersAreNamed() {
+        List<Side> sides = List.of(margins("A", -1000, 28_000), margins("B", 2000, 12_000));
+
+        assertThat(TerminalReport.of(report(IDLE, new Section("a", "", Verdict.SAME, List.of(), sides))))
+                .containsSubsequence(
+                        "A promises no lock margin, and a lock had two holders in a.",
+                        "Larger lock margin: 28.0 s against 12.0 s in a (timeout 30 s).",
+                        "Larger lock margin: 2.0 s against -1.0 s in a (timeout 4 s).",
+                        "*2,000")
+                .doesNotContain("*-1,000");
+    }
+
+    private static Side margins(String system, long shortMs, long longMs) {
+        return new Side(
+                system,
+                Map.of(Metric.LOCK_MARGIN.column(), shortMs),
+                List.of(),
+                List.of(new Margin(4000, OptionalLong.of(shortMs)), new Margin(30_000, OptionalLong.of(longMs))));
     }
 
     private static Report report(MachineLoad load, Section... sections) {

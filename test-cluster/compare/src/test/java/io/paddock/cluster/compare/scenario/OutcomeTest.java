@@ -116,7 +116,7 @@ final class OutcomeTest {
         assertThat(new Measurements(evidence, left).side("A").measurements())
                 .containsEntry("restart time ms", 900L)
                 .containsEntry("lock margin ms", -5L)
-                .containsEntry("lost locks", 2L)
+                .containsEntry("expired sessions", 2L)
                 .containsEntry("stale age ms", 800L);
     }
 
