@@ -108,7 +108,7 @@ final class OptionsTest {
                 .hasToString("{servers=, ensemble=1, delay=0, against=, rows=w1, rounds=3, seconds=6, warmup=25,"
                         + " settle=2, sessions=1k, size=128, keys=100, watchers=10000, znodes=1000000, heap=1g,"
                         + " config=a=1 b=2, series=, special=, tls=false,"
-                        + " steps=load,reads,restart,replace,check,at,backup,restore, memory=1g, cgroup=}");
+                        + " steps=load,reads,restart,replace,at,backup,check,restore, memory=1g, cgroup=}");
     }
 
     @Test

@@ -15,13 +15,13 @@ public enum LargeStep {
     RESTART,
     /** Starts a follower without its data. */
     REPLACE,
-    /** Waits for one pass of the background check, which a restart triggers. */
-    CHECK,
     /** Reads an overwritten value with {@code --at}. */
     AT,
     /** Saves a backup. */
     BACKUP,
-    /** Restores that backup. */
+    /** Waits for one pass of the background check, which a restart triggers. */
+    CHECK,
+    /** Restores the backup. */
     RESTORE;
 
     /** Returns the steps with these names and those that they need; empty if a name is unknown. */
