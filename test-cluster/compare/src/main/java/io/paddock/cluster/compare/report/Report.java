@@ -14,18 +14,19 @@ import java.util.stream.Stream;
  * @param title the heading
  * @param facts what a reader needs to repeat the run, such as versions and settings, in the order of the map
  * @param sections one for each scenario, script or replay
- * @param load present for a comparison under faults, the only kind whose measurements are judged
+ * @param loads by the name of each finished scenario; only the measurements of these sections are judged
  */
-public record Report(String title, Map<String, String> facts, List<Section> sections, Optional<MachineLoad> load) {
+public record Report(String title, Map<String, String> facts, List<Section> sections, Map<String, MachineLoad> loads) {
     /** Copies the collections. */
     public Report {
         facts = Collections.unmodifiableMap(new LinkedHashMap<>(facts));
         sections = List.copyOf(sections);
+        loads = Collections.unmodifiableMap(new LinkedHashMap<>(loads));
     }
 
     /** Creates the report of scripts or a replay. */
     public Report(String title, Map<String, String> facts, List<Section> sections) {
-        this(title, facts, sections, Optional.empty());
+        this(title, facts, sections, Map.of());
     }
 
     /** Returns 1 if there is a violation, otherwise 3 if a situation was not reached, otherwise 0. */
@@ -37,12 +38,17 @@ public record Report(String title, Map<String, String> facts, List<Section> sect
                 .orElse(0);
     }
 
+    /** Returns the highest load of a comparison under faults. */
+    Optional<MachineLoad> load() {
+        return MachineLoad.peakOf(loads.values());
+    }
+
     List<Advantage> advantages() {
         return sections.stream().flatMap(this::advantages).toList();
     }
 
     private Stream<Advantage> advantages(Section section) {
-        return load.stream().flatMap(known -> Advantage.of(section, known).stream());
+        return Stream.ofNullable(loads.get(section.name())).flatMap(known -> Advantage.of(section, known).stream());
     }
 
     boolean isBetter(Section section, Side side, String column) {
@@ -62,7 +68,7 @@ public record Report(String title, Map<String, String> facts, List<Section> sect
                 .flatMap(section -> section.sides().stream())
                 .flatMap(side -> side.measurements().keySet().stream())
                 .distinct()
-                .sorted(Comparator.comparing(column -> load.isPresent() && !Metric.isTime(column)))
+                .sorted(Comparator.comparing(column -> !loads.isEmpty() && !Metric.isTime(column)))
                 .toList();
     }
 }

@@ -30,9 +30,16 @@ final class Summary {
                 .findFirst()
                 .ifPresent(section -> section.sides().forEach(side -> statements.add(strengths(side.system()))));
         if (load.isOverloaded()) {
+            List<String> overloaded = report.loads().entrySet().stream()
+                    .filter(each -> each.getValue().isOverloaded())
+                    .map(Map.Entry::getKey)
+                    .toList();
             statements.add(new Statement(
-                    "Warning: the machine was overloaded (" + load.text() + ").",
-                    List.of("That distorts times and can expire sessions. Stop other programs, or add --sequential.")));
+                    "Warning: the machine was overloaded in " + scenarios(overloaded.size()) + " (" + load.text()
+                            + ").",
+                    List.of(
+                            "That distorts times and can expire sessions in " + String.join(", ", overloaded) + ".",
+                            "Stop other programs, or add --sequential.")));
         }
         return statements;
     }

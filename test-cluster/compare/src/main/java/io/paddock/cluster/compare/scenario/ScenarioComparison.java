@@ -49,25 +49,29 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
                 ScenarioRunner other = new ScenarioRunner(right, conditions)) {
             List<String> versions = both(one::start, other::start);
             List<Section> sections = new ArrayList<>();
-            try (LoadMeter meter = new LoadMeter()) {
-                for (Scenario scenario : scenarios) {
+            Map<String, MachineLoad> loads = new LinkedHashMap<>();
+            for (Scenario scenario : scenarios) {
+                try (LoadMeter meter = new LoadMeter()) {
                     progress.printf(
                             Locale.ROOT, "[%2d/%d] %-18s ", sections.size() + 1, scenarios.size(), scenario.name());
                     progress.flush();
                     Section section = compare(scenario, one, other);
                     failIfExiting();
+                    loads.put(section.name(), section.verdict() == Verdict.SKIPPED ? MachineLoad.IDLE : meter.load());
                     sections.add(UnequalExpiry.addTo(section, List.of(one.logs(), other.logs()), directory));
                     progress.printf(Locale.ROOT, "%-22s %s%n", section.verdict().title(), elapsed(start));
-                    ReportWriter.save(
-                            report(scenarios, sections, facts(versions, command, start), meter.load()), directory);
+                    ReportWriter.save(report(scenarios, sections, facts(versions, command, start), loads), directory);
                 }
-                return report(scenarios, sections, facts(versions, command, start), meter.load());
             }
+            return report(scenarios, sections, facts(versions, command, start), loads);
         }
     }
 
     private Report report(
-            List<Scenario> scenarios, List<Section> finished, Map<String, String> facts, MachineLoad load) {
+            List<Scenario> scenarios,
+            List<Section> finished,
+            Map<String, String> facts,
+            Map<String, MachineLoad> loads) {
         List<Section> sections = new ArrayList<>(finished);
         for (Scenario open : scenarios.subList(finished.size(), scenarios.size())) {
             sections.add(new Section(
@@ -78,9 +82,9 @@ public record ScenarioComparison(Product left, Product right, Conditions conditi
                     List.of()));
         }
         Map<String, String> all = new LinkedHashMap<>(facts);
-        all.put("load", load.text());
+        MachineLoad.peakOf(loads.values()).ifPresent(peak -> all.put("load", peak.text()));
         all.putAll(definitions());
-        return new Report(left.name() + " and " + right.name() + " under faults", all, sections, Optional.of(load));
+        return new Report(left.name() + " and " + right.name() + " under faults", all, sections, loads);
     }
 
     private Section compare(Scenario scenario, ScenarioRunner one, ScenarioRunner other)

@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,15 @@ final class SummaryTest {
     }
 
     @Test
+    void eachScenarioIsJudgedByItsOwnLoad() {
+        List<Section> sections = List.of(pauses("a", Verdict.SAME, 100, 2000), pauses("b", Verdict.SAME, 100, 2000));
+        Report report = new Report("title", Map.of(), sections, Map.of("a", IDLE, "b", new MachineLoad(95, 3000)));
+
+        assertThat(TerminalReport.of(report))
+                .contains("0.1 s against 2.0 s in a.", "overloaded in 1 of 2 scenarios", "expire sessions in b.");
+    }
+
+    @Test
     void aWarningAppearsAlthoughTheVerdictIsSame() throws IOException {
         Report report = report(IDLE, pauses("a", Verdict.SAME, 1, 1).withWarning("look here"));
 
@@ -113,7 +123,11 @@ final class SummaryTest {
     }
 
     private static Report report(MachineLoad load, Section... sections) {
-        return new Report("title", Map.of(), List.of(sections), Optional.of(load));
+        return new Report(
+                "title",
+                Map.of(),
+                List.of(sections),
+                Stream.of(sections).collect(Collectors.toMap(Section::name, section -> load)));
     }
 
     private static Section pauses(String name, Verdict verdict, long leftMs, long rightMs) {
