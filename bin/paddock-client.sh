@@ -53,7 +53,7 @@ is_shell_archived() {
 
 # Sets SHELL_COMMAND, an array: everything up to the main class, which callers append. The arguments are options for Java.
 shell_command() {
-  local file class_path archive=${PADDOCK_SHELL_ARCHIVE:-$SHELL_TARGET/shell.jsa}
+  local file class_path archive=${PADDOCK_SHELL_ARCHIVE:-$SHELL_TARGET/shell-$JAVA_RELEASE.jsa}
   find_jar "$SHELL_TARGET" paddock-shell || fail "The build left no jar in $SHELL_TARGET."
   # An archive of loaded classes takes jars by name alone, no folders and no wildcards.
   class_path=$JAR

@@ -56,6 +56,16 @@ class StartScriptTest {
         assertThat(Files.readAllLines(archivings)).hasSize(2);
     }
 
+    @Test
+    void twoReleasesOfJavaKeepAnArchiveEach() throws Exception {
+        for (String version : List.of("17", "25", "17", "25")) {
+            start("C.UTF-8", version);
+        }
+
+        assertThat(Files.readAllLines(folder.resolve("jdk/bin/java.archivings")))
+                .hasSize(2);
+    }
+
     private String start(String locale) throws IOException {
         return start(locale, "17.0.1");
     }
