@@ -70,7 +70,7 @@ final class LargeRun {
     }
 
     private void measure(LargeStep step, PaddockServers servers, BackgroundLoad load, LargeTasks tasks)
-            throws InterruptedException {
+            throws IOException, InterruptedException {
         // The shell uses another follower than the one that loses its log archive with its disk.
         int follower = (servers.awaitLeader() + (step.stopsAFollower() ? 1 : 2))
                 % servers.setup().size();
@@ -78,6 +78,7 @@ final class LargeRun {
         if (step.stopsAFollower()) {
             running.remove(follower);
         }
+        tasks.before(step, follower);
         Map<String, Double> values = load.measure(running, () -> tasks.seconds(step, follower));
         plan.progress().print("  " + step.title() + ":");
         values.forEach((label, value) -> {

@@ -56,7 +56,7 @@ final class LargeTasks {
                 case LOAD -> time(() -> tree.load(servers.addresses()));
                 case READS -> time(() -> tree.read(servers.addresses(), READS, --seed));
                 case RESTART -> restart(follower);
-                case REPLACE -> replace(follower);
+                case REPLACE -> start(follower);
                 case CHECK -> check(follower);
                 case AT -> readEarlierValue(follower);
                 case BACKUP -> save(follower);
@@ -73,10 +73,12 @@ final class LargeTasks {
         return start(server);
     }
 
-    private double replace(int server) throws IOException, InterruptedException {
-        servers.kill(server);
-        servers.wipe(server);
-        return start(server);
+    /** Precedes the measurement of a step. Deleting many GB delays the fsyncs of the other servers, which a lost disk does not. */
+    void before(LargeStep step, int follower) throws IOException, InterruptedException {
+        if (step == LargeStep.REPLACE) {
+            servers.kill(follower);
+            servers.wipe(follower);
+        }
     }
 
     private double start(int server) throws InterruptedException {
