@@ -105,7 +105,7 @@ public record OperatorSettings(
         return always + "all clients that no ACL restricts"
                 + (isByAcls
                         ? ", on any machine."
-                        : "; only those on a server's machine get the past, limits and the users of sessions.");
+                        : "; only those on a server's machine get point-in-time recovery, limits and the users of sessions.");
     }
 
     /** Leaves out the hashes of passwords. */
