@@ -58,7 +58,21 @@ public final class ShellSession {
     /** Returns the connected client. Waits up to the timeout, and then fails with the reason. */
     public ZooKeeperAdmin zooKeeper() throws InterruptedException {
         int timeoutMs = settings().connectTimeoutMs();
+        return client(acceptedConnection(timeoutMs), timeoutMs);
+    }
+
+    /** Does the same for a command that can continue in a new session, if the present one expires meanwhile. */
+    public ZooKeeperAdmin zooKeeperOfAnySession() throws InterruptedException {
+        int timeoutMs = settings().connectTimeoutMs();
         Connection current = acceptedConnection(timeoutMs);
+        if (current.phase() == Connection.Phase.EXPIRED) {
+            replaceExpired(current);
+            current = acceptedConnection(timeoutMs);
+        }
+        return client(current, timeoutMs);
+    }
+
+    private ZooKeeperAdmin client(Connection current, int timeoutMs) throws InterruptedException {
         return switch (current.phase()) {
             case CONNECTED -> current.zooKeeper();
             case CONNECTING, LOST ->
@@ -360,14 +374,19 @@ public final class ShellSession {
         return connection.filter(it -> it == candidate).isPresent();
     }
 
-    private void replaceExpired() {
+    /** The event thread and a command may both notice the expiry. */
+    private void replaceExpired(Connection expired) {
         Connection fresh;
         synchronized (this) {
+            if (!isCurrent(expired)) {
+                return;
+            }
             connection = Optional.empty();
             fresh = current();
-        }
-        for (Credential credential : addedCredentials) {
-            fresh.zooKeeper().addAuthInfo(credential.scheme(), credential.secret());
+            // Before a command can send its first request.
+            for (Credential credential : addedCredentials) {
+                fresh.zooKeeper().addAuthInfo(credential.scheme(), credential.secret());
+            }
         }
         List<WatchRegistry.Entry> entries = watches.entries();
         entries.forEach(entry -> setAgain(fresh.zooKeeper(), entry));
@@ -423,7 +442,7 @@ public final class ShellSession {
                     }
                 }
                 case LOST -> output.remarkAside("Connection to " + servers() + " lost; reconnecting");
-                case EXPIRED -> replaceExpired();
+                case EXPIRED -> replaceExpired(connection);
                 case AUTHENTICATION_FAILED, CONNECTING, CLOSED -> {
                     // The current or next command reports it.
                 }

@@ -7,6 +7,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
 
@@ -30,10 +31,11 @@ public final class WaitForCommand implements ShellCommand {
         boolean isGoneWanted = call.has("--gone");
         long timeoutMs = call.number("--timeout", Long.MAX_VALUE / 1_000_000);
         long startNanos = System.nanoTime();
+        LongSupplier millisLeft = () -> timeoutMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
         Semaphore changed = new Semaphore(0);
         Watcher watcher = event -> changed.release();
-        while ((call.zooKeeper().exists(path, watcher) == null) != isGoneWanted) {
-            long leftMs = timeoutMs - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+        while (exists(call, watcher, millisLeft) == isGoneWanted) {
+            long leftMs = millisLeft.getAsLong();
             if (leftMs <= 0) {
                 throw ShellFailure.refused(path + (isGoneWanted ? " still exists" : " still does not exist") + " after "
                         + timeoutMs + " ms");
@@ -48,6 +50,20 @@ public final class WaitForCommand implements ShellCommand {
         call.output().endProgress();
         if (call.output().isJson()) {
             call.output().json(Json.object("path", Json.string(path)).and("exists", Json.bool(!isGoneWanted)));
+        }
+    }
+
+    /** Asks again after a lost connection or session, as long as time is left. */
+    private static boolean exists(Invocation call, Watcher watcher, LongSupplier millisLeft)
+            throws KeeperException, InterruptedException {
+        while (true) {
+            try {
+                return call.session().zooKeeperOfAnySession().exists(call.path(0), watcher) != null;
+            } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException lost) {
+                if (millisLeft.getAsLong() <= 0) {
+                    throw lost;
+                }
+            }
         }
     }
 }

@@ -41,20 +41,33 @@ public final class WatchCommand implements ShellCommand {
         zooKeeper.addWatch(path, watcher, mode);
         Optional<MissedChanges> missed = isFollowing ? MissedChanges.begin(zooKeeper, path) : Optional.empty();
         call.output().remark("Watching " + path + (isFollowing ? " and its descendants" : ""));
+        boolean isExpired = false;
+        boolean isBehind = false;
         try {
             while (left > 0) {
-                WatchedEvent event = events.take();
-                if (event.getState() == KeeperState.Expired) {
-                    zooKeeper = call.zooKeeper();
-                    zooKeeper.addWatch(path, watcher, mode);
-                    left -= printMissed(call, zooKeeper, missed, left);
-                } else if (isChange(event)) {
-                    if (missed.isEmpty() || missed.get().isNew(event.getZxid())) {
-                        print(call, word(event.getType()), event.getPath(), event.getZxid());
-                        left--;
+                // No event is taken before the gap is closed, because it would count as the last known change.
+                if (isBehind) {
+                    try {
+                        if (isExpired) {
+                            zooKeeper = call.session().zooKeeperOfAnySession();
+                            zooKeeper.addWatch(path, watcher, mode);
+                        }
+                        left -= printMissed(call, zooKeeper, missed, left);
+                        isBehind = false;
+                    } catch (KeeperException.SessionExpiredException expired) {
+                        isExpired = true;
+                    } catch (KeeperException.ConnectionLossException lost) {
+                        // The next request waits for a connection.
                     }
-                } else if (event.getState() == KeeperState.SyncConnected && missed.isPresent()) {
-                    left -= printMissed(call, zooKeeper, missed, left);
+                    continue;
+                }
+                WatchedEvent event = events.take();
+                if (!isChange(event)) {
+                    isExpired = event.getState() == KeeperState.Expired;
+                    isBehind = isExpired || (event.getState() == KeeperState.SyncConnected && missed.isPresent());
+                } else if (missed.isEmpty() || missed.get().isNew(event.getZxid())) {
+                    print(call, word(event.getType()), event.getPath(), event.getZxid());
+                    left--;
                 }
             }
         } finally {
@@ -65,21 +78,16 @@ public final class WatchCommand implements ShellCommand {
     /** Prints the changes without a connection, up to a number. Returns how many. */
     private static long printMissed(Invocation call, ZooKeeper zooKeeper, Optional<MissedChanges> missed, long countMax)
             throws KeeperException, InterruptedException {
-        try {
-            Optional<List<MissedChanges.Change>> found =
-                    missed.isPresent() ? missed.get().find(zooKeeper) : Optional.empty();
-            if (found.isEmpty()) {
-                call.output().remark("Watching again; changes made in the meantime are not reported");
-                return 0;
-            }
-            found.get().stream()
-                    .limit(countMax)
-                    .forEach(change -> print(call, change.kind(), change.path(), change.zxid()));
-            return found.get().size();
-        } catch (KeeperException.ConnectionLossException | KeeperException.SessionExpiredException lostAgain) {
-            // The next connection finds them.
+        Optional<List<MissedChanges.Change>> found =
+                missed.isPresent() ? missed.get().find(zooKeeper) : Optional.empty();
+        if (found.isEmpty()) {
+            call.output().remark("Watching again; changes made in the meantime are not reported");
             return 0;
         }
+        found.get().stream()
+                .limit(countMax)
+                .forEach(change -> print(call, change.kind(), change.path(), change.zxid()));
+        return found.get().size();
     }
 
     private static boolean isChange(WatchedEvent event) {

@@ -2,6 +2,7 @@ package io.paddock.cluster.beyond;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.beyond.HoldingRelay.Hold;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -14,74 +15,148 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
-import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A shell that follows a subtree is paused for so long that its session expires, and continues without a gap. */
+/** A shell that follows changes continues without a gap, wherever it loses its connection or its session. */
 final class FollowedChangesTest {
     private static final int TIMEOUT_MS = 20_000;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    @Test
-    void theShellPrintsChangesThatWereMadeWhileItWasPaused(@TempDir Path folder) throws Exception {
-        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+    @TempDir
+    private Path folder;
+
+    private LocalEnsemble ensemble;
+    private OfficialClient client;
+    private HoldingRelay relay;
+    private Process shell;
+
+    @BeforeEach
+    void startServer() throws Exception {
+        ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
                 .withConfig("admin.serverAddress", "127.0.0.1")
                 .withConfig("admin.serverPort", String.valueOf(FreePorts.next()))
-                .withConfig("paddock.httpApi", "true");
-        try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
-                OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
-            ZooKeeper zookeeper = client.zookeeper();
-            create(zookeeper, "/chroot");
-            create(zookeeper, "/chroot/app");
-            Path output = folder.resolve("output");
-            Process shell = new ShellProgram(ensemble.connectString() + "/chroot")
-                    .start(output, "--timeout=2000", "watch", "-f", "-n", "6", "/app");
-            try {
-                await(output, "Watching /app");
-                create(zookeeper, "/chroot/app/seen");
-                await(output, "created /app/seen");
+                .withConfig("paddock.httpApi", "true"));
+        client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS);
+        relay = new HoldingRelay(ensemble.server(1).address());
+        create("/chroot");
+        create("/chroot/app");
+    }
 
-                signal(shell, "STOP");
-                awaitSessions(ensemble, 1);
-                create(zookeeper, "/chroot/app/missed");
-                zookeeper.setData("/chroot/app/missed", new byte[1], -1);
-                zookeeper.delete("/chroot/app/missed", -1);
-                create(zookeeper, "/chroot/other");
-                signal(shell, "CONT");
-                await(output, "deleted /app/missed");
-                create(zookeeper, "/chroot/app/next");
-                zookeeper.delete("/chroot/app/next", -1);
+    @AfterEach
+    void stop() throws Exception {
+        shell.destroyForcibly().waitFor();
+        relay.close();
+        client.close();
+        ensemble.close();
+    }
 
-                assertThat(shell.waitFor()).isZero();
-            } finally {
-                shell.destroyForcibly().waitFor();
-            }
-            assertThat(Files.readAllLines(output).stream().filter(line -> line.contains(" /app/")))
-                    .containsExactly(
-                            "created /app/seen",
-                            "created /app/missed",
-                            "changed /app/missed",
-                            "deleted /app/missed",
-                            "created /app/next",
-                            "deleted /app/next");
+    @Test
+    void theShellPrintsChangesThatWereMadeWhileItWasPaused() throws Exception {
+        startShell("--timeout=2000", "watch", "-f", "-n", "6", "/app");
+        await("Watching /app");
+        create("/chroot/app/seen");
+        await("created /app/seen");
+
+        signal(shell, "STOP");
+        awaitSessions(ensemble, 1);
+        create("/chroot/app/missed");
+        client.zookeeper().setData("/chroot/app/missed", new byte[1], -1);
+        client.zookeeper().delete("/chroot/app/missed", -1);
+        create("/chroot/other");
+        // The first request may still be one of the old session.
+        List<Hold> watches = List.of(relay.hold("/app"), relay.hold("/app"));
+        signal(shell, "CONT");
+        for (Hold watch : watches) {
+            lose(watch);
         }
+        await("deleted /app/missed");
+        create("/chroot/app/next");
+        client.zookeeper().delete("/chroot/app/next", -1);
+
+        assertThat(changesAtExit())
+                .containsExactly(
+                        "created /app/seen",
+                        "created /app/missed",
+                        "changed /app/missed",
+                        "deleted /app/missed",
+                        "created /app/next",
+                        "deleted /app/next");
     }
 
-    private static void create(ZooKeeper zookeeper, String path) throws Exception {
-        zookeeper.create(path, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    @Test
+    void aChangeBetweenTwoLostConnectionsHidesNoEarlierOne() throws Exception {
+        startShell("watch", "-f", "-n", "2", "/app");
+        await("Watching /app");
+        Hold watch = relay.hold("/app");
+        Hold query = relay.hold("/changes/");
+
+        relay.cut();
+        await(watch);
+        create("/chroot/app/missed");
+        watch.released().complete(null);
+        await(query);
+        create("/chroot/app/between");
+        Deadline.in(TIMEOUT).await("the shell gets the event", () -> relay.hasDelivered("/app/between"));
+        lose(query);
+        create("/chroot/app/next");
+
+        assertThat(changesAtExit()).containsExactly("created /app/missed", "created /app/between");
     }
 
-    private static void await(Path output, String text) throws InterruptedException {
-        Deadline.in(TIMEOUT)
-                .await("the shell prints " + text, () -> read(output).contains(text));
+    @Test
+    void waitForSurvivesALostConnection() throws Exception {
+        Hold check = relay.hold("/app/ready");
+        startShell("wait-for", "/app/ready");
+
+        lose(check);
+        create("/chroot/app/ready");
+
+        assertThat(shell.waitFor()).as(this::output).isZero();
     }
 
-    private static String read(Path output) {
+    private void startShell(String... words) throws IOException {
+        shell = new ShellProgram(relay.connectString() + "/chroot").start(folder.resolve("output"), words);
+    }
+
+    private List<String> changesAtExit() throws InterruptedException {
+        assertThat(shell.waitFor()).as(this::output).isZero();
+        return output().lines().filter(line -> line.contains(" /app/")).toList();
+    }
+
+    private void create(String path) throws Exception {
+        client.zookeeper().create(path, null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    /** Cuts the connection while this request is on its way. */
+    private void lose(Hold request) throws IOException, InterruptedException {
+        await(request);
+        relay.cut();
+        request.released().complete(null);
+    }
+
+    private void await(Hold request) throws InterruptedException {
+        await("the shell asks for " + request.text(), request.reached()::isDone);
+    }
+
+    private void await(String text) throws InterruptedException {
+        await("the shell prints " + text, () -> output().contains(text));
+    }
+
+    private void await(String what, Deadline.Condition condition) throws InterruptedException {
+        Deadline.in(TIMEOUT).await(what, () -> condition.holds() || !shell.isAlive());
+        assertThat(condition.holds()).as("%s: %s", what, output()).isTrue();
+    }
+
+    private String output() {
         try {
-            return Files.readString(output);
+            return Files.readString(folder.resolve("output"));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
