@@ -17,9 +17,9 @@
     <module>server</module>
     <module>shell</module>
     <module>examples/java</module>
-    <!-- Maven starts the modules that are ready in this order, and the system tests take longest. -->
-    <module>test-cluster</module>
+    <!-- Maven starts the modules that are ready in this order, and these take longest. -->
     <module>raft/adversary</module>
+    <module>test-cluster</module>
     <module>raft/ratis-upstream</module>
     <module>dist/notices</module>
     <module>dist</module>
@@ -399,7 +399,7 @@
         <surefire.forks>2</surefire.forks>
       </properties>
     </profile>
-    <!-- The three groups of tests. bin/check runs each with "unchecked" and "packages.skip", after one complete build. -->
+    <!-- The selections of tests. bin/check runs each with "unchecked" and "packages.skip", after one complete build. -->
     <profile>
       <id>safety</id>
       <properties>
@@ -408,10 +408,11 @@
       </properties>
     </profile>
     <profile>
-      <id>surface</id>
+      <!-- The groups "safety" and "surface". -->
+      <id>long</id>
       <properties>
         <maven.test.skip>false</maven.test.skip>
-        <selected.tests>surface &amp; !release</selected.tests>
+        <selected.tests>!release</selected.tests>
         <applications.skip>false</applications.skip>
       </properties>
     </profile>

@@ -15,10 +15,10 @@
     <module>kit</module>
     <!-- By far the longest. The other modules are built at the same time. -->
     <module>tests</module>
+    <module>faults</module>
     <module>shell</module>
     <module>compare</module>
     <module>bench</module>
-    <module>faults</module>
   </modules>
 
   <properties>
@@ -26,7 +26,7 @@
     <!-- Tests with real servers are slow, so bin/check runs only those with this tag. -->
     <short.tests>short</short.tests>
     <!-- These modules run next to the system tests. More servers at once only slow each other down. -->
-    <surefire.forks>2</surefire.forks>
+    <surefire.forks>1</surefire.forks>
   </properties>
 
   <dependencyManagement>

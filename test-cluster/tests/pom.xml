@@ -11,8 +11,8 @@
   <description>Tests of real servers: clients, faults, membership, security, administration.</description>
 
   <properties>
-    <!-- Each keeps more than half a core busy. On an overloaded machine, the same tests take more CPU time. -->
-    <surefire.forks>3</surefire.forks>
+    <!-- Servers and clients also work while they wait. With five ensembles on two cores, a test takes up to twice the CPU time. -->
+    <surefire.forks>2</surefire.forks>
   </properties>
 
   <dependencies>
@@ -141,13 +141,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <!-- Two other modules run at the same time, and Chromium raises its priority if it runs as root. -->
-      <id>surface</id>
-      <properties>
-        <surefire.forks>2</surefire.forks>
-      </properties>
-    </profile>
     <profile>
       <!-- A run that builds no packages does not wait for the tests of the modules in them. -->
       <id>packages</id>
