@@ -143,6 +143,31 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludedGroups>search</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- A long search repays the optimizing compiler, which halves its CPU time. -->
+            <id>search</id>
+            <phase>test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>search &amp; (${selected.tests})</groups>
+              <forkCount>1</forkCount>
+              <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC @{coverage.agent}</argLine>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

@@ -45,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches small ensembles exhaustively for violations of the properties in docs/internals/admission.md. */
 @Tag("long")
+@Tag("search")
 final class AdmissionSearchTest {
     private static final String FIRST_ALONE = "1@1*10 2@1*1 3@1*1";
     private static final String SECOND_ALONE = "1@1*1 2@1*10 3@1*1";
