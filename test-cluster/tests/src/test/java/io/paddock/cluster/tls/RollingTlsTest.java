@@ -17,9 +17,11 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.URIParameter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import javax.security.auth.login.Configuration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,19 +97,27 @@ final class RollingTlsTest {
 
     @Test
     void paddockTurnsTlsOnAndOffWithSaslInsteadOfClientCertificates() throws Exception {
-        rollWithSasl(ServerKind.PADDOCK);
+        // Embedded servers share the logins of this JVM.
+        Configuration.setConfiguration(Configuration.getInstance(
+                "JavaLoginConfig", new URIParameter(jaasFile().toUri())));
+        try {
+            rollWithSasl(settings(ServerKind.PADDOCK).embedded());
+        } finally {
+            Configuration.setConfiguration(null);
+        }
     }
 
     @Test
     void zooKeeperTakesTheSameSteps() throws Exception {
-        rollWithSasl(ServerKind.ZOOKEEPER);
+        rollWithSasl(settings(ServerKind.ZOOKEEPER).withJvmArgument("-Djava.security.auth.login.config=" + jaasFile()));
     }
 
-    private static void rollWithSasl(ServerKind kind) throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.start(settings(kind)
-                .withJvmArgument(
-                        "-Djava.security.auth.login.config=" + Files.writeString(directory.resolve("jaas.conf"), JAAS))
-                .withConfig("fips-mode", "false")
+    private static Path jaasFile() throws IOException {
+        return Files.writeString(directory.resolve("jaas.conf"), JAAS);
+    }
+
+    private static void rollWithSasl(EnsembleSettings settings) throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings.withConfig("fips-mode", "false")
                 .withConfig("ssl.quorum.clientAuth", "none")
                 .withConfig("quorum.auth.enableSasl", "true")
                 .withConfig("quorum.auth.learnerRequireSasl", "true")
