@@ -120,19 +120,19 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>alone</excludedGroups>
+              <excludedGroups>last</excludedGroups>
             </configuration>
           </execution>
           <execution>
-            <!-- After the others: their scripts and queries need many seconds of CPU time, and have timeouts. -->
-            <id>alone</id>
+            <!-- When the other modules have usually ended: classes whose requests need seconds of CPU time, next to some that mostly wait. -->
+            <id>last</id>
             <phase>test</phase>
             <goals>
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>alone &amp; (${selected.tests})</groups>
-              <forkCount>1</forkCount>
+              <groups>last &amp; (${selected.tests})</groups>
+              <forkCount>3</forkCount>
             </configuration>
           </execution>
         </executions>

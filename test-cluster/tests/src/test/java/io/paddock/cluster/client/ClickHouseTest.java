@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real releases of ClickHouse, which test-cluster/programs/clickhouse.sh provides. */
 @Tag("surface")
-@Tag("alone")
+@Tag("last")
 final class ClickHouseTest {
 
     private static final Path PROGRAMS = Path.of("target", "clickhouse").toAbsolutePath();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/operate/migrate.md with the scripts of the release archive, on three machines under load. */
-@Tag("alone")
+@Tag("last")
 final class MigratePageTest {
     private static final Path PAGE = Path.of("..", "..", "docs/operate/migrate.md");
     private static final Pattern COMMAND = Pattern.compile("(?m)^ {4,}(bin/paddock migrate (\\w+) .*)$");

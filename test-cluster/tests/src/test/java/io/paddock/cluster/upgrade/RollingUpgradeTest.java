@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Replaces the servers of each earlier release one by one by those of this build's archive while clients write, and checks
  * that a server can be downgraded and that no session ends.
  */
-@Tag("alone")
+@Tag("last")
 final class RollingUpgradeTest {
     private static final String FORMAT = Integer.toString(EnsembleFormat.CURRENT);
     private static final int SESSION_TIMEOUT_MS = 40_000;
