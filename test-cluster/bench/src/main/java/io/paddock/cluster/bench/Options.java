@@ -253,9 +253,9 @@ final class Options {
     }
 
     private void checkLargeAndSessions() {
-        if (special == Special.LARGE || special == Special.SESSIONS) {
-            refuseIf(ensemble < 3, "--special " + special.title() + " needs --ensemble with 3 or more servers");
-        }
+        refuseIf(
+                special == Special.SESSIONS && ensemble < 3,
+                "--special sessions needs --ensemble with 3 or more servers");
         if (special == Special.LARGE) {
             refuseIf(
                     against.equals("zookeeper"),
@@ -266,7 +266,9 @@ final class Options {
             refuseIf(
                     !memory.matches("none|[1-9]\\d*[mMgG]"),
                     "--memory is none or a size such as 1g, not '" + memory + "'");
-            large();
+            refuseIf(
+                    large().steps().stream().anyMatch(LargeStep::stopsAFollower) && ensemble < 3,
+                    "--special large needs --ensemble with 3 or more servers, or --steps without restart and replace");
         } else {
             refuseIf(
                     is("--steps") || is("--memory") || is("--cgroup"),

@@ -163,6 +163,7 @@ final class OptionsTest {
         --special large --memory much      | --memory is none or a size
         --special large --against zookeeper | does not take --against zookeeper
         --special sessions --ensemble 2    | 3 or more servers
+        --special large --ensemble 1       | or --steps without restart and replace
         --memory 1g                        | only for --special large
         --output xml f                     | --output knows the format json
         --output json                      | option '--output' at index 0 (json FILE) requires at least 2 values

@@ -46,7 +46,8 @@ public enum LargeStep {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    boolean stopsAFollower() {
-        return this == RESTART || this == REPLACE || this == CHECK;
+    /** Returns whether a server is down while the step is measured. */
+    public boolean stopsAFollower() {
+        return this == RESTART || this == REPLACE;
     }
 }

@@ -57,7 +57,8 @@ final class LargeTasks {
                 case READS -> time(() -> tree.read(servers.addresses(), READS, --seed));
                 case RESTART -> restart(follower);
                 case REPLACE -> start(follower);
-                case CHECK -> check(follower);
+                case CHECK ->
+                    CheckWatch.secondsOfPass(servers.process(follower), Deadline.in(TIMEOUT), plan.progress());
                 case AT -> readEarlierValue(follower);
                 case BACKUP -> save(follower);
                 case RESTORE -> restore(follower);
@@ -78,6 +79,8 @@ final class LargeTasks {
         if (step == LargeStep.REPLACE) {
             servers.kill(follower);
             servers.wipe(follower);
+        } else if (step == LargeStep.CHECK) {
+            restart(follower);
         }
     }
 
@@ -87,11 +90,6 @@ final class LargeTasks {
             servers.awaitServing(server, Deadline.in(TIMEOUT));
             call(server, Requests.getData(1, MARKER));
         });
-    }
-
-    private double check(int server) throws InterruptedException {
-        restart(server);
-        return CheckWatch.secondsOfPass(servers.process(server), Deadline.in(TIMEOUT), plan.progress());
     }
 
     private double readEarlierValue(int server) throws IOException, InterruptedException {
