@@ -88,7 +88,7 @@ public record DataDirectory(Path root, Path logRoot) {
 
     /** The directories whose files go away by themselves within minutes. */
     public List<Path> temporary() {
-        return List.of(transfers(), replay(), trialStore(), unfinishedStore());
+        return List.of(transfers(), replay(), trialStore(), unfinishedStore(), replacedStore());
     }
 
     public Path checkpoints() {
@@ -103,6 +103,20 @@ public record DataDirectory(Path root, Path logRoot) {
     /** A state that is built to verify a backup, and then waits for its restore. */
     public Path trialStore() {
         return root.resolve("restore.trial");
+    }
+
+    /** A store that a snapshot or a backup has replaced, until it is deleted in the background. */
+    public Path replacedStore() {
+        return root.resolve("store.replaced");
+    }
+
+    /** Makes a closed store the {@link #replacedStore}, or deletes it if the last one is still there. */
+    public void discardStore(int number) throws IOException {
+        if (DurableFiles.exists(replacedStore())) {
+            delete(store(number));
+        } else {
+            Files.move(store(number), replacedStore());
+        }
     }
 
     /** The temporary files of the AdminServer's commands {@code snapshot} and {@code restore}. */
@@ -173,6 +187,7 @@ public record DataDirectory(Path root, Path logRoot) {
         DurableFiles.replace(root.resolve(LOG_PLACE), (place + "\n").getBytes(StandardCharsets.UTF_8));
         delete(unfinishedStore());
         delete(trialStore());
+        delete(replacedStore());
         delete(transfers());
         delete(replay());
         int newest = newestStore();
@@ -269,7 +284,7 @@ public record DataDirectory(Path root, Path logRoot) {
 
     private static void deleteOne(Path file) {
         try {
-            Files.delete(file);
+            Files.deleteIfExists(file);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

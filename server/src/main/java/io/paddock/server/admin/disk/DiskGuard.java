@@ -15,6 +15,7 @@ import io.paddock.server.process.NamedThreads;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.past.PastKeeper;
 import io.paddock.session.Owner;
@@ -139,6 +140,8 @@ public final class DiskGuard implements AutoCloseable {
     private long free(DiskSpace space) throws IOException, InterruptedException {
         long pauseMs = space.pauseMs(Long.MAX_VALUE);
         past.expire();
+        // A purge relies on this: its last step comes in a later round than any change of the store.
+        DataDirectory.delete(past.files().data().replacedStore());
         if (isStoreCorrupt.getAsBoolean()) {
             return pauseMs;
         }

@@ -214,7 +214,7 @@ public final class Replica implements ReplicatedState {
         past.logChanged();
     }
 
-    /** Replaces the state by that in a store with the next number, and deletes the previous store. */
+    /** Replaces the state by that in a store with the next number, and discards the previous store. */
     private void switchTo(int next, String reason) throws IOException {
         StateStore store = opener.open(data.store(next));
         store.stayBehind(awaitDurable);
@@ -233,7 +233,8 @@ public final class Replica implements ReplicatedState {
         synchronized (storeInUse) {
             replaced.close();
         }
-        DataDirectory.delete(data.store(next - 1));
+        // Writes wait for this thread, and deleting can take a second for each GB.
+        data.discardStore(next - 1);
     }
 
     @Override

@@ -60,6 +60,12 @@ final class LogReplayerTest {
                         .containsOnly(server.published().machine().position());
             }
             assertThat(replacements).hasSize(RESTORES - 1);
+            assertThat(data.replacedStore())
+                    .as("the apply thread leaves a store to the background")
+                    .isNotEmptyDirectory();
+            assertThat(List.of(data.store(1), data.store(2))).noneMatch(Files::exists);
+            data.prepare();
+            assertThat(data.replacedStore()).doesNotExist();
         } finally {
             fatal.close();
             server.published().store().close();

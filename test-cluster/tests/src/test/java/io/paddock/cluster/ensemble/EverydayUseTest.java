@@ -1,5 +1,6 @@
 package io.paddock.cluster.ensemble;
 
+import java.nio.file.Files;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -150,6 +151,10 @@ final class EverydayUseTest {
         try (OfficialClient client = connect(3)) {
             assertThat(read(client, "/saved")).isEqualTo("before");
             assertThat(client.zookeeper().exists("/later", false)).isNull();
+        }
+        for (ServerProcess server : ensemble.servers()) {
+            Path replaced = server.dataFolder().resolve("store.replaced");
+            Deadline.in(WAIT_MAX).await("the old store is deleted", () -> Files.notExists(replaced));
         }
     }
 
