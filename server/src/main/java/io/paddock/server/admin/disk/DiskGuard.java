@@ -23,6 +23,7 @@ import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -141,7 +142,12 @@ public final class DiskGuard implements AutoCloseable {
         long pauseMs = space.pauseMs(Long.MAX_VALUE);
         past.expire();
         // A purge relies on this: its last step comes in a later round than any change of the store.
-        DataDirectory.delete(past.files().data().replacedStore());
+        Path replaced = past.files().data().replacedStore();
+        if (Files.exists(replaced)) {
+            DataDirectory.delete(replaced);
+            // The outdated measurement could cost a part of the past.
+            return 0;
+        }
         if (isStoreCorrupt.getAsBoolean()) {
             return pauseMs;
         }

@@ -177,6 +177,9 @@ record DamagedFiles(DataDirectory data, Space space) {
     /** Returns whether so many bytes fit into the data directory, if necessary after deleting the past and superseded files. */
     boolean makeRoom(long bytes) throws IOException {
         if (space.freeBytes(data.root()) < bytes) {
+            DataDirectory.delete(data.replacedStore());
+        }
+        if (space.freeBytes(data.root()) < bytes) {
             LOG.warn("deleting the past, because a disk is nearly full");
             PastFiles.delete(data);
         }

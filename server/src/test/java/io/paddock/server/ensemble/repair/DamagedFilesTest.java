@@ -41,6 +41,16 @@ final class DamagedFilesTest {
     }
 
     @Test
+    void aDiscardedStoreMakesRoomBeforeThePastDoes() throws IOException {
+        Files.createDirectory(data.past());
+        data.discardStore(1);
+        files = new DamagedFiles(data, directory -> Files.exists(data.replacedStore()) ? 0 : 1);
+
+        assertThat(files.makeRoom(1)).isTrue();
+        assertThat(data.past()).exists();
+    }
+
+    @Test
     void filesThatMayBeTheBestCopySurviveAFullDiskAndTheNextRepair() throws IOException {
         files.setAsideAll(7);
         freeBytes = 0;

@@ -47,7 +47,7 @@ final class CorruptFilesTest {
                     .split(" ", -1));
 
     /** The operator writes the id, and no server reads what it has set aside. */
-    private static final String NOT_DATA = "myid|damaged[.0-9]*/.*";
+    private static final String NOT_DATA = "myid|(damaged[.0-9]*|store\\.replaced)/.*";
 
     private static final byte[] DATA = {1};
     private static final int SESSION_TIMEOUT_MS = 40_000;

@@ -338,7 +338,7 @@ final class DamagedStoreTest {
                     .filter(file -> !server.dataFolder()
                             .relativize(file)
                             .toString()
-                            .matches("(checkpoints|past|damaged[.0-9]*)/.*"))
+                            .matches("(checkpoints|past|store\\.replaced|damaged[.0-9]*)/.*"))
                     .findFirst()
                     .orElseThrow();
         }
