@@ -64,7 +64,7 @@ public final class WatchCommand implements ShellCommand {
                 WatchedEvent event = events.take();
                 if (!isChange(event)) {
                     isExpired = event.getState() == KeeperState.Expired;
-                    isBehind = isExpired || (event.getState() == KeeperState.SyncConnected && missed.isPresent());
+                    isBehind = isExpired || event.getState() == KeeperState.SyncConnected;
                 } else if (missed.isEmpty() || missed.get().isNew(event.getZxid())) {
                     print(call, word(event.getType()), event.getPath(), event.getZxid());
                     left--;

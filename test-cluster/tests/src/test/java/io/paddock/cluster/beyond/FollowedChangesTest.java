@@ -111,6 +111,16 @@ final class FollowedChangesTest {
     }
 
     @Test
+    void aWatchThatCannotCatchUpSaysSo() throws Exception {
+        startShell("watch", "/app");
+        await("Watching /app");
+
+        relay.cut();
+
+        await("changes made in the meantime are not reported");
+    }
+
+    @Test
     void waitForSurvivesALostConnection() throws Exception {
         Hold check = relay.hold("/app/ready");
         startShell("wait-for", "/app/ready");
