@@ -135,6 +135,7 @@ public final class PastRequest {
         if (!ServerExtension.features(client).containsKey("past")) {
             throw ShellFailure.refused("This server keeps no past: that needs Paddock 0.4.0 or later");
         }
+        OperatorRequest.awaitRights(client);
         return PastStatus.parse(get(query.text()));
     }
 
