@@ -159,6 +159,9 @@ class AdversaryTest {
             throws IOException, InterruptedException {
         List<String> options =
                 new ArrayList<>(List.of("-Xmx2g", "-Xmn200m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        // Only Java on Linux knows huge pages.
+        options.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages"));
+        options.addAll(List.of("-Xms1g", "-XX:InitialCodeCacheSize=48m"));
         options.addAll(properties);
         List<String> all = new ArrayList<>(List.of(directory.toString()));
         all.addAll(arguments);
