@@ -35,11 +35,14 @@ public final class BackgroundLoad implements AutoCloseable {
         load.take();
         load.takeLongestPauseMs();
         Map<String, Double> values = new LinkedHashMap<>();
+        long beginNanos = System.nanoTime();
         load.runDuring(() -> values.put("duration, s", step.seconds()));
         // The pause of a session that has lost its connection ends only with its next reply.
         load.sync();
         Ledger.Summary summary = load.take();
+        double pauseEndSeconds = (load.pauseEndNanos() - beginNanos) / 1e9;
         values.put("longest pause, ms", load.takeLongestPauseMs());
+        values.put("it ended after, s", pauseEndSeconds);
         values.put("failed requests", (double) summary.failed());
         values.put("expired sessions", (double) summary.expired());
         return values;

@@ -21,6 +21,8 @@ final class Ledger {
     private int pending;
     private int expired;
     private long pauseNanosMax;
+
+    private long pauseEndNanos;
     private String lastConnectionError = "none";
 
     synchronized void submitted() {
@@ -48,7 +50,15 @@ final class Ledger {
     }
 
     synchronized void paused(long nanos) {
-        pauseNanosMax = Math.max(pauseNanosMax, nanos);
+        if (nanos > pauseNanosMax) {
+            pauseNanosMax = nanos;
+            pauseEndNanos = System.nanoTime();
+        }
+    }
+
+    /** Returns the {@link System#nanoTime} at which the longest pause ended. */
+    synchronized long pauseEndNanos() {
+        return pauseEndNanos;
     }
 
     /** Returns the longest time that a session has waited for a reply since the previous call. */

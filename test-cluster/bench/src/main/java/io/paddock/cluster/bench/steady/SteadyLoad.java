@@ -130,6 +130,10 @@ final class SteadyLoad implements AutoCloseable {
         sessions = List.of();
     }
 
+    long pauseEndNanos() {
+        return ledger.pauseEndNanos();
+    }
+
     double takeLongestPauseMs() {
         return ledger.takeLongestPauseMs();
     }
