@@ -115,7 +115,7 @@ public record DataDirectory(Path root, Path logRoot) {
         if (DurableFiles.exists(replacedStore())) {
             delete(store(number));
         } else {
-            Files.move(store(number), replacedStore());
+            DurableFiles.move(store(number), replacedStore());
         }
     }
 

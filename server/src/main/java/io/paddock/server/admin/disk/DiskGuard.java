@@ -1,5 +1,6 @@
 package io.paddock.server.admin.disk;
 
+import io.paddock.raft.DurableFiles;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftNode;
@@ -23,7 +24,6 @@ import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -143,7 +143,7 @@ public final class DiskGuard implements AutoCloseable {
         past.expire();
         // A purge relies on this: its last step comes in a later round than any change of the store.
         Path replaced = past.files().data().replacedStore();
-        if (Files.exists(replaced)) {
+        if (DurableFiles.exists(replaced)) {
             DataDirectory.delete(replaced);
             // The outdated measurement could cost a part of the past.
             return 0;
