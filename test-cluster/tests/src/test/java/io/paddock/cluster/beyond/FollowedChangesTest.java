@@ -111,7 +111,7 @@ final class FollowedChangesTest {
     }
 
     @Test
-    void aWatchThatCannotCatchUpSaysSo() throws Exception {
+    void aWatchThatCannotCatchUpReportsTheGap() throws Exception {
         startShell("watch", "/app");
         await("Watching /app");
 
