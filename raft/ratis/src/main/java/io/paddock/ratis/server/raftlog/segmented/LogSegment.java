@@ -11,7 +11,9 @@ import io.paddock.ratis.util.FileUtils;
 import io.paddock.ratis.util.SizeInBytes;
 import java.io.File;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -57,6 +59,9 @@ public final class LogSegment {
     private volatile boolean isOpen;
     private volatile boolean isFull;
     private volatile SegmentEntries entries;
+
+    /** The names before each truncation, because the log's worker renames the file only later. Guarded by this. */
+    private final List<File> earlierFiles = new ArrayList<>();
 
     private LogSegment(
             RaftStorage storage,
@@ -231,9 +236,9 @@ public final class LogSegment {
         if (held != null) {
             return held;
         }
-        SegmentEntries loaded = newEntries(true);
+        SegmentEntries loaded;
         try {
-            read(getFile(), LogSegmentStartEnd.valueOf(startIndex, getEndIndex(), isOpen), loaded::add);
+            loaded = readEntries();
         } catch (IOException e) {
             throw new RaftLogIOException("cannot read " + wanted + " from " + getFile(), e);
         }
@@ -249,6 +254,27 @@ public final class LogSegment {
             throw new RaftLogIOException(wanted + " was removed from " + this);
         }
         return entry;
+    }
+
+    /** For each truncation, the worker shortens the file and renames it. Either step can break one attempt. */
+    private SegmentEntries readEntries() throws IOException {
+        for (int retries = 2 * earlierFiles.size(); ; retries--) {
+            File file = getFile();
+            for (File earlier : earlierFiles) {
+                if (!file.exists() && earlier.exists()) {
+                    file = earlier;
+                }
+            }
+            SegmentEntries loaded = newEntries(true);
+            try {
+                read(file, LogSegmentStartEnd.valueOf(startIndex, getEndIndex(), isOpen), loaded::add);
+                return loaded;
+            } catch (IOException failed) {
+                if (retries == 0) {
+                    throw failed;
+                }
+            }
+        }
     }
 
     /** The length of the file up to the end of the last entry. Ratis uses that of an open segment only to close it. */
@@ -281,6 +307,7 @@ public final class LogSegment {
         if (!containsIndex(fromIndex)) {
             throw new IllegalArgumentException("there is no entry " + fromIndex + " in " + this);
         }
+        earlierFiles.add(getFile());
         entries.truncate((int) (fromIndex - startIndex));
         isOpen = false;
     }

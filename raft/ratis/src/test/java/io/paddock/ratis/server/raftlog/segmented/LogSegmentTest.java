@@ -92,6 +92,24 @@ class LogSegmentTest {
     }
 
     @Test
+    void aTruncatedSegmentIsReadBeforeAndAfterItsFileIsRenamed() throws IOException {
+        append(10);
+        finishFile();
+        Path earlier = segment.getFile().toPath();
+        segment.truncate(START + 8);
+        segment.truncate(START + 5);
+        expected.subList(5, 10).clear();
+
+        for (Path name : List.of(earlier, segment.getFile().toPath())) {
+            Files.move(earlier, name);
+            segment.evictCache();
+
+            assertThat(segment.loadCache(segment.getLogRecord(START))).isEqualTo(expected.get(0));
+            assertHoldsWhatIsExpected(segment);
+        }
+    }
+
+    @Test
     void aSegmentIsLoadedFromItsFile() throws IOException {
         append(700);
         out.flush();
