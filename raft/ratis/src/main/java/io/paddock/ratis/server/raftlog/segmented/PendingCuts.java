@@ -26,6 +26,12 @@ final class PendingCuts {
         return Math.min(last, writer.getFlushIndex$ratis());
     }
 
+    /** The heap has the only copy of those entries, so they must not be evicted either. */
+    static long getSafeCacheEvictIndex(SegmentedRaftLogWorker writer) {
+        long last = writer.pendingCuts.lastKeptIndex();
+        return Math.min(last, writer.getSafeCacheEvictIndex$ratis());
+    }
+
     private long lastKeptIndex() {
         long last = Long.MAX_VALUE;
         if (!cuts.isEmpty()) {
