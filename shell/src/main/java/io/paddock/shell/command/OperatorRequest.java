@@ -3,6 +3,7 @@ package io.paddock.shell.command;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.OtherSession;
+import io.paddock.shell.session.RightsCheck;
 import io.paddock.shell.session.ServerExtension;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -21,30 +22,7 @@ public final class OperatorRequest {
     static final String NO_OPERATOR =
             "Only an operator may do this. " + LOG_IN + ". On a server's machine, use --operator";
 
-    /** Ten minutes with the default session timeout. */
-    private static final int RIGHTS_ATTEMPTS_MAX = 30;
-
     private OperatorRequest() {}
-
-    /**
-     * Waits until the server knows whether this client is an operator. Without a list of operators, it first reads
-     * every ACL. In a large tree that outlasts the connection, but the server keeps the result for the next request.
-     */
-    static void awaitRights(ZooKeeper client) throws KeeperException, InterruptedException {
-        for (int attempt = 0; attempt < RIGHTS_ATTEMPTS_MAX; attempt++) {
-            try {
-                ServerExtension.readReserved(client, "rights");
-                return;
-            } catch (KeeperException.NoNodeException | KeeperException.NoAuthException unsupported) {
-                return;
-            } catch (KeeperException.ConnectionLossException lost) {
-                // Fails unless a server answers ordinary requests.
-                ServerExtension.features(client);
-            }
-        }
-        throw ShellFailure.noConnection(
-                "The server has not finished checking your permissions on all znodes. " + LOG_IN);
-    }
 
     /** Returns the features of a server by name. Empty if it is not a Paddock server. */
     public static Optional<Map<String, String>> features(ZooKeeper server)
@@ -60,7 +38,7 @@ public final class OperatorRequest {
     /** Reads data that consists of lines {@code key=value}. Fails with the reason if the server or the client cannot do it. */
     public static Map<String, String> describe(OtherSession server, String name)
             throws KeeperException, InterruptedException {
-        awaitRights(server.zooKeeper());
+        RightsCheck.await(server.zooKeeper());
         try {
             return ServerExtension.values(read(server, name));
         } catch (KeeperException.NoNodeException e) {
@@ -70,7 +48,7 @@ public final class OperatorRequest {
 
     /** Like {@link #describe}, for lines whose keys repeat. */
     public static List<String> lines(OtherSession server, String name) throws KeeperException, InterruptedException {
-        awaitRights(server.zooKeeper());
+        RightsCheck.await(server.zooKeeper());
         try {
             return new String(read(server, name), StandardCharsets.UTF_8)
                     .lines()
@@ -132,7 +110,7 @@ public final class OperatorRequest {
     /** Sends a request. Fails if the server is not Paddock, or the client is not an operator. */
     public static void send(OtherSession server, String name, String argument)
             throws KeeperException, InterruptedException {
-        awaitRights(server.zooKeeper());
+        RightsCheck.await(server.zooKeeper());
         try {
             server.zooKeeper().setData(ROOT + "/" + name, argument.getBytes(StandardCharsets.UTF_8), -1);
         } catch (KeeperException.NoAuthException e) {

@@ -7,6 +7,7 @@ import io.paddock.past.PastRecord;
 import io.paddock.past.PastStatus;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.session.RightsCheck;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.ByteArrayOutputStream;
@@ -135,7 +136,7 @@ public final class PastRequest {
         if (!ServerExtension.features(client).containsKey("past")) {
             throw ShellFailure.refused("This server keeps no past: that needs Paddock 0.4.0 or later");
         }
-        OperatorRequest.awaitRights(client);
+        RightsCheck.await(client);
         return PastStatus.parse(get(query.text()));
     }
 

@@ -55,9 +55,8 @@ public final class LocalOperator {
 
     private static Path fileOf(ConnectSettings server) {
         try (OtherSession session = new OtherSession(server)) {
-            return Optional.ofNullable(
-                            ServerExtension.values(ServerExtension.readReserved(session.zooKeeper(), "rights"))
-                                    .get("secret.file"))
+            return Optional.ofNullable(ServerExtension.values(RightsCheck.read(session.zooKeeper(), "rights"))
+                            .get("secret.file"))
                     .filter(name -> name.endsWith("/" + OperatorSecret.NAME))
                     .map(Path::of)
                     .orElseThrow(() ->

@@ -182,9 +182,7 @@ public final class ServerExtension {
     public static List<String> sessions(ZooKeeper client, List<String> ids)
             throws KeeperException, InterruptedException {
         ServerExtension server = of(client, "product").orElseThrow(KeeperException.NoNodeException::new);
-        return new String(
-                        server.client.getServerData(FEATURES + "/sessions/" + String.join(",", ids)),
-                        StandardCharsets.UTF_8)
+        return new String(RightsCheck.read(server.client, "sessions/" + String.join(",", ids)), StandardCharsets.UTF_8)
                 .lines()
                 .toList();
     }

@@ -8,34 +8,58 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.workload.OfficialClient;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** With millions of znodes, a client drops its connection before the server has checked all their ACLs. */
 final class SlowRightsTest {
+    @TempDir
+    private Path folder;
+
+    /** The secret is for the server's own port, so {@code --operator} gets only as far as reading it. */
     @ParameterizedTest
-    @ValueSource(strings = {"snapshot,save,FILE", "log,/"})
-    void anOperatorsCommandSurvivesTheLossOfItsFirstRequest(String command, @TempDir Path folder) throws Exception {
+    @CsvSource({
+        "snapshot save FILE, Saved",
+        "log /, /held/lock-",
+        "locks /held, 127.0.0.1",
+        "--operator top, another address"
+    })
+    void anOperatorsCommandSurvivesTheLossOfItsFirstRequestWhileAServerIsDown(String command, String expected)
+            throws Exception {
         Path output = folder.resolve("output");
-        String[] words =
-                command.replace("FILE", folder.resolve("backup").toString()).split(",", -1);
+        String[] words = Arrays.stream(command.split(" ", -1))
+                .map(word -> word.replace("FILE", folder.resolve("backup").toString()))
+                .toArray(String[]::new);
         try (LocalEnsemble ensemble = LocalEnsemble.start(
                         EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded());
-                HoldingRelay relay = new HoldingRelay(ensemble.server(1).address())) {
+                OfficialClient holder = OfficialClient.connect(ensemble.connectString(), 40_000);
+                HoldingRelay relay = new HoldingRelay(ensemble.server(1).address());
+                Socket down = new Socket()) {
+            holder.zookeeper().create("/held", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            holder.zookeeper().create("/held/lock-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+            down.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             Hold first = relay.hold("/zookeeper/paddock/");
-            Process shell = new ShellProgram(relay.connectString()).start(output, words);
+            Process shell =
+                    new ShellProgram(relay.connectString() + ",127.0.0.1:" + down.getLocalPort()).start(output, words);
             try {
                 Deadline.in(Duration.ofMinutes(2)).await("the shell asks", first.reached()::isDone);
                 relay.cut();
                 first.released().complete(null);
-
                 int status = shell.waitFor();
 
-                assertThat(status).as(Files.readString(output)).isZero();
+                assertThat(output).content().contains(expected);
+                assertThat(status == 0).as(Files.readString(output)).isEqualTo(!command.startsWith("--operator"));
             } finally {
                 shell.destroyForcibly().waitFor();
             }
