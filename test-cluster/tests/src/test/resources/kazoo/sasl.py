@@ -1,8 +1,9 @@
 """SASL DIGEST-MD5 from kazoo: sasl.py HOSTS USER PASSWORD. Exit status 0 when the right password is accepted and a wrong one is not."""
+import queue
 import sys
 
 from kazoo.client import KazooClient
-from kazoo.exceptions import KazooException, NoAuthError
+from kazoo.protocol.states import KeeperState
 from kazoo.security import make_acl
 
 hosts, user, password = sys.argv[1:]
@@ -22,14 +23,11 @@ right.stop()
 right.close()
 
 wrong = client("not " + password)
-try:
-    wrong.start(timeout=30)
-    wrong.get("/kazoo-sasl")
-except NoAuthError:
-    raise AssertionError("a wrong password was let in as nobody")
-except KazooException:
-    pass
-else:
-    raise AssertionError("a wrong password was accepted")
+# kazoo reports a connection before it authenticates, so the result of start() depends on how soon the refusal comes.
+states = queue.Queue()
+wrong.add_listener(lambda _: states.put(wrong.client_state))
+wrong.start_async()
+seen = [states.get(timeout=30), states.get(timeout=30)]
+assert seen == [KeeperState.CONNECTED, KeeperState.AUTH_FAILED], seen
 wrong.stop()
 wrong.close()
