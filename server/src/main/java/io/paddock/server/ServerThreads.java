@@ -7,6 +7,7 @@ import io.paddock.server.process.OnDemandThreads;
 import io.paddock.server.request.audit.AuditThread;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * The thread pools of one server. Each does one kind of work, so that slow work delays only its own kind.
@@ -44,12 +45,19 @@ record ServerThreads(
      * Starts the event loops. The other threads start with their first task.
      *
      * @param loops how many event loops, 0 for the usual number
-     * @param fatal stops the process if a thread fails
+     * @param halting stops the process if a thread fails
      */
-    static ServerThreads start(int loops, FatalHandler fatal) {
+    static ServerThreads start(int loops, FatalHandler halting) {
+        EventLoops started = EventLoops.start(
+                loops > 0 ? loops : usualLoops(Runtime.getRuntime().availableProcessors()));
+        FatalHandler fatal = (reason, cause) -> {
+            // A task that outlasts the loops has no connection left for its result.
+            if (!(cause instanceof RejectedExecutionException && started.first().isShuttingDown())) {
+                halting.halt(reason, cause);
+            }
+        };
         return new ServerThreads(
-                EventLoops.start(
-                        loops > 0 ? loops : usualLoops(Runtime.getRuntime().availableProcessors())),
+                started,
                 Executors.newFixedThreadPool(LOADERS, new NamedThreads("loader", fatal)),
                 OnDemandThreads.atMost(FILES_MAX, new NamedThreads("files", fatal)),
                 OnDemandThreads.atMost(HANDSHAKES_MAX, new NamedThreads("handshake", fatal)),
