@@ -100,9 +100,10 @@ class LockFaultsTest {
         awaitEndOfProgram(folder);
     }
 
+    /** An order that the first watchdog has left in the pipe is valid for the next, so the session must be short. */
     @Test
     void aProgramEndsWhenItsShellIsPausedAndItsWatchdogIsKilledTwice() throws Exception {
-        Process holder = startProcess("lock", "--grace", "100", "/job", "--", "sh", program);
+        Process holder = startProcess("--timeout", "15000", "lock", "--grace", "100", "/job", "--", "sh", program);
         awaitProgram(folder);
         ProcessHandle first = watchdogsOf(holder).get(0);
         assertThat(run("kill -STOP " + holder.pid())).isZero();
