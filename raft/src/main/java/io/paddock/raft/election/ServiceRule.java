@@ -14,6 +14,9 @@ final class ServiceRule {
     /** A follower waits so many timeouts, because a leader that is at fault is replaced sooner. */
     private static final int FOLLOWER_TIMEOUTS = 2;
 
+    /** When a link returns, the first sign of the leader precedes the connections to both of its ports. */
+    private static final long RECONNECT_MS = 500;
+
     private long applied = -1;
     /** The furthest that others were since this server has last applied an entry. */
     private long awaited = -1;
@@ -31,6 +34,7 @@ final class ServiceRule {
     private long lagTarget = -1;
     private long lagMs;
     private boolean lags;
+    private long leaderElsewhereMs;
     private boolean isCutOff;
     private long lateMs;
 
@@ -80,7 +84,8 @@ final class ServiceRule {
         measureLag(view, stepMs);
         measureUsual(view.position(), stepMs);
         measureStandstill(view, stepMs);
-        isCutOff = view.silentMs() >= limitMs && (isCutOff || view.hasLeaderElsewhere());
+        leaderElsewhereMs = view.hasLeaderElsewhere() ? leaderElsewhereMs + stepMs : 0;
+        isCutOff = view.silentMs() >= limitMs && (isCutOff || leaderElsewhereMs >= RECONNECT_MS);
         lateMs = Math.min(lateMs + stepMs, view.lateMs());
         if (lags || behindMs >= limitMs + 2 * allowedMs) {
             return Reason.BEHIND;

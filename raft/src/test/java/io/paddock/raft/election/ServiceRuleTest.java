@@ -131,6 +131,26 @@ final class ServiceRuleTest {
         assertThat(look(follower(EVEN))).isEqualTo(Reason.NONE);
     }
 
+    /** The first sign of the leader arrives a moment before both of its ports are connected again. */
+    @Test
+    void aLinkThatReturnsSendsNoClientAway() {
+        for (long outageMs = STEP_MS; outageMs <= 10_000; outageMs += STEP_MS) {
+            long backMs = outageMs;
+
+            assertThat(stopsAfter(
+                            backMs + 300, at -> new View(false, EVEN, false, at, at < TIMEOUT_MS || at >= backMs, 0)))
+                    .as("after %d ms", backMs)
+                    .isEqualTo(-1);
+            assertThat(look(follower(EVEN))).isEqualTo(Reason.NONE);
+        }
+    }
+
+    @Test
+    void aLinkThatReturnsOnlyInPartSendsTheClientsAway() {
+        assertThat(stopsAfter(HOUR_MS, at -> new View(false, EVEN, false, at, at > 5_000, 0)))
+                .isEqualTo(5_500);
+    }
+
     @Test
     void aStuckTimerCountsOnlyWhileTheProcessRuns() {
         assertThat(stopsAfter(HOUR_MS, at -> new View(false, EVEN, false, 0, true, HOUR_MS + at)))
