@@ -35,6 +35,6 @@ final class MarginCommandTest {
         assertThat(run.output())
                 .contains("[ 5/5] ", "violation: 0")
                 .containsPattern("system +1 s +2.5 s +7.5 s\n")
-                .containsPattern("Paddock( +(\\(?[0-9,]+\\)?|kept)){3}\n");
+                .containsPattern("Paddock( +(\\*?\\(?[0-9,]+\\)?|kept)){3}\n");
     }
 }

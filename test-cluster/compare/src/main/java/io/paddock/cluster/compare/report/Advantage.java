@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 /**
  * A measurement of one scenario in which a system is better by more than the noise. It never affects a verdict.
  *
- * @param condition follows the scenario's name in the text; may be empty
+ * @param timeout the session timeout of a lock margin, and otherwise empty
  */
-record Advantage(String scenario, Metric metric, String system, long own, long other, String condition) {
+record Advantage(String scenario, Metric metric, String system, long own, long other, String timeout) {
     /** Returns those of a section. A run that failed or ended early has no comparable measurements. */
     static List<Advantage> of(Section section, MachineLoad load) {
         List<Advantage> found = new ArrayList<>();
@@ -22,8 +22,7 @@ record Advantage(String scenario, Metric metric, String system, long own, long o
                                     section.sides().get(i),
                                     section.sides().get(1 - i))
                             .filter(each -> metric.isBetter(each.own, each.other, load.pauseMs()))
-                            .findFirst()
-                            .ifPresent(found::add);
+                            .forEach(found::add);
                 }
             }
         }
@@ -55,7 +54,7 @@ record Advantage(String scenario, Metric metric, String system, long own, long o
                             side.system(),
                             own.ms().orElseThrow(),
                             otherMs,
-                            " (timeout " + own.timeout() + ")")));
+                            own.timeout())));
         }
         return pairs;
     }
@@ -65,6 +64,7 @@ record Advantage(String scenario, Metric metric, String system, long own, long o
     }
 
     String text() {
-        return metric.text(own) + " against " + metric.text(other) + " in " + scenario + condition;
+        return metric.text(own) + " against " + metric.text(other) + " in " + scenario
+                + (timeout.isEmpty() ? "" : " (timeout " + timeout + ")");
     }
 }

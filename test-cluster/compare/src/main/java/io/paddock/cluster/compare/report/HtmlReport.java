@@ -98,11 +98,7 @@ final class HtmlReport {
             for (int i = 0; i < section.sides().size(); i++) {
                 Side side = section.sides().get(i);
                 page.add(i == 0 ? "<td>{}" : "<tr><td>{}", side.system());
-                columns.forEach(column -> page.add(
-                        report.isBetter(section, side, column)
-                                ? "<td class=\"number\"><mark>{}</mark>"
-                                : "<td class=\"number\">{}",
-                        side.cell(column)));
+                columns.forEach(column -> addNumber(side.cell(column), report.isBetter(section, side, column)));
             }
         }
         page.add("</table></section>");
@@ -120,10 +116,16 @@ final class HtmlReport {
             for (int i = 0; i < section.sides().size(); i++) {
                 Side side = section.sides().get(i);
                 page.add(i == 0 ? "<td>{}" : "<tr><td>{}", side.system());
-                margins.cells(side).forEach(cell -> page.add("<td class=\"number\">{}", cell));
+                margins.columns()
+                        .forEach(timeout -> addNumber(
+                                MarginTable.cell(side, timeout), report.hasLargerMargin(section, side, timeout)));
             }
         }
         page.add("</table></section>");
+    }
+
+    private void addNumber(String number, boolean isBetter) {
+        page.add(isBetter ? "<td class=\"number\"><mark>{}</mark>" : "<td class=\"number\">{}", number);
     }
 
     private void addSection(Section section) {

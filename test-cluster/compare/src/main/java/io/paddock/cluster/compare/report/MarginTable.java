@@ -1,6 +1,5 @@
 package io.paddock.cluster.compare.report;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -38,16 +37,12 @@ final class MarginTable {
         return timeouts;
     }
 
-    /** Returns a cell for each column, with a dash for a margin that the run did not reach. */
-    List<String> cells(Side side) {
-        List<String> cells = new ArrayList<>();
-        for (String timeout : timeouts) {
-            cells.add(side.margins().stream()
-                    .filter(margin -> margin.timeout().equals(timeout))
-                    .findFirst()
-                    .map(Margin::cell)
-                    .orElse("-"));
-        }
-        return cells;
+    /** Returns a dash for a margin that the run did not reach. */
+    static String cell(Side side, String timeout) {
+        return side.margins().stream()
+                .filter(margin -> margin.timeout().equals(timeout))
+                .findFirst()
+                .map(Margin::cell)
+                .orElse("-");
     }
 }

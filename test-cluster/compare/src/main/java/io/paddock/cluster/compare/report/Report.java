@@ -43,8 +43,16 @@ public record Report(String title, Map<String, String> facts, List<Section> sect
         return MachineLoad.peakOf(loads.values());
     }
 
+    /** Returns the largest advantage for each scenario, measurement and system. */
     List<Advantage> advantages() {
-        return sections.stream().flatMap(this::advantages).toList();
+        Map<List<String>, Advantage> largest = new LinkedHashMap<>();
+        sections.stream()
+                .flatMap(this::advantages)
+                .forEach(each -> largest.merge(
+                        List.of(each.scenario(), each.metric().column(), each.system()),
+                        each,
+                        (one, other) -> other.gain() > one.gain() ? other : one));
+        return List.copyOf(largest.values());
     }
 
     private Stream<Advantage> advantages(Section section) {
@@ -56,6 +64,12 @@ public record Report(String title, Map<String, String> facts, List<Section> sect
                 .anyMatch(each -> each.system().equals(side.system())
                         && each.metric().column().equals(column)
                         && Long.valueOf(each.own()).equals(side.measurements().get(column)));
+    }
+
+    boolean hasLargerMargin(Section section, Side side, String timeout) {
+        return advantages(section)
+                .anyMatch(each ->
+                        each.system().equals(side.system()) && each.timeout().equals(timeout));
     }
 
     long count(Verdict verdict) {

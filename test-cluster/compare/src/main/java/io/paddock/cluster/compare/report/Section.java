@@ -29,7 +29,13 @@ public record Section(
 
     /** Returns the same section with this as its only warning. */
     public Section withWarning(String warning) {
-        return new Section(name, description, verdict, notes, sides, List.of(warning));
+        return new Section(
+                name,
+                description,
+                verdict,
+                notes,
+                sides,
+                Stream.concat(warnings.stream(), Stream.of(warning)).toList());
     }
 
     List<String> notesAndWarnings() {

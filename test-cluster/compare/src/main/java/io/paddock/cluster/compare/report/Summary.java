@@ -39,7 +39,7 @@ final class Summary {
                             + ").",
                     List.of(
                             "That distorts times and can expire sessions in " + String.join(", ", overloaded) + ".",
-                            "Stop other programs, or add --sequential.")));
+                            "The servers count too. Times are steadiest with --sequential and no other programs.")));
         }
         return statements;
     }

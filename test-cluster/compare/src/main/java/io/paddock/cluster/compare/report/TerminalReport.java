@@ -22,7 +22,7 @@ final class TerminalReport {
         text.append(measurements(report));
         MarginTable margins = new MarginTable(report);
         if (!margins.sections().isEmpty()) {
-            text.append("\n" + MarginTable.TITLE + "\n\n" + table(margins) + "\n" + MarginTable.LEGEND);
+            text.append("\n" + MarginTable.TITLE + "\n\n" + table(report, margins) + "\n" + MarginTable.LEGEND);
         }
         for (Section section : report.sections()) {
             if (section.verdict() != Verdict.SAME || !section.warnings().isEmpty()) {
@@ -77,7 +77,7 @@ final class TerminalReport {
         return table.text();
     }
 
-    private static String table(MarginTable margins) {
+    private static String table(Report report, MarginTable margins) {
         TextTable table = new TextTable(2, false);
         List<String> heading = new ArrayList<>(List.of("", "system"));
         heading.addAll(margins.columns());
@@ -86,7 +86,10 @@ final class TerminalReport {
             String name = section.name();
             for (Side side : section.sides()) {
                 List<String> cells = new ArrayList<>(List.of(name, side.system()));
-                cells.addAll(margins.cells(side));
+                for (String timeout : margins.columns()) {
+                    cells.add((report.hasLargerMargin(section, side, timeout) ? "*" : "")
+                            + MarginTable.cell(side, timeout));
+                }
                 table.line(cells.stream().map(Cell::of).toList());
                 name = "";
             }

@@ -28,7 +28,7 @@ enum Question {
             "These holders know only one server, so they keep their locks only while it reports to the leader. Paddock needs the peer port for that. ZooKeeper uses that port only for elections."),
     STALLED_LEADER_REPLACED(
             "Was the leader with the stalled disk replaced?",
-            "ZooKeeper's leader stays, and commits with the disks of its followers. Paddock pauses writes and transfers the leadership."),
+            "Both commit with the disks of the followers. ZooKeeper's leader stays, and Paddock's transfers the leadership."),
     FOLLOWER_WRITES(
             "Could a client of a follower write during the fault?",
             "ZooKeeper promises no time for that. Paddock promises a pause of at most 1.5 ticks, but not on an overloaded machine.");

@@ -114,6 +114,21 @@ final class SummaryTest {
                 .doesNotContain("*-1,000");
     }
 
+    @Test
+    void theSummaryNamesTheLargestGainInMarginAndTheTableMarksEach() throws IOException {
+        List<Side> sides = List.of(margins("A", 3000, 28_000), margins("B", 1500, 12_000));
+        Report report = report(IDLE, new Section("a", "", Verdict.SAME, List.of(), sides));
+
+        assertThat(TerminalReport.of(report))
+                .containsSubsequence(
+                        "Larger lock margin: 28.0 s against 12.0 s in a (timeout 30 s).\n",
+                        MarginTable.TITLE,
+                        "*3,000",
+                        "*28,000")
+                .doesNotContain("*12,000");
+        assertThat(HtmlReport.of(report)).contains("<mark>28,000").doesNotContain("<mark>12,000");
+    }
+
     private static Side margins(String system, long shortMs, long longMs) {
         return new Side(
                 system,
