@@ -38,7 +38,6 @@ build_server() {
 run_maven() {
   local before=$PADDOCK_TARGET/.before modules=server
   [ -f "$PADDOCK_ROOT/pom.xml" ] || fail "$PADDOCK_TARGET is incomplete: install Paddock again."
-  command -v mvn >/dev/null || fail "Paddock is not built, and mvn was not found: install Maven."
   printf 'Building Paddock, which takes half a minute, and longer while Maven downloads libraries ...\n' >&2
   mkdir -p "$PADDOCK_TARGET"
   touch "$PADDOCK_TARGET/.built.begin"
@@ -50,7 +49,7 @@ run_maven() {
   remove_classes
   # The shell is a newcomer's next command, and it compiles while the server's modules wait for each other.
   [ -d "$PADDOCK_ROOT/shell/target" ] || modules+=,shell
-  (cd "$PADDOCK_ROOT" && mvn -q -B -T 2 -Dunchecked -pl "$modules" -am package) </dev/null >&2 9>&- || {
+  quiet_maven -T 2 -Dunchecked -pl "$modules" -am package || {
     # stop-server.sh needs it.
     mv -f "$before"/*.jar "$PADDOCK_TARGET" 2>/dev/null || true
     return 1

@@ -33,7 +33,7 @@ run_maven_for_shell() {
   touch "$SHELL_TARGET/.built.begin"
   # A shell that runs keeps the deleted files.
   rm -rf "${SHELL_TARGET:?}"/{lib,paddock-shell-*.jar}
-  (cd "$PADDOCK_ROOT" && mvn -q -B -Dunchecked -pl shell -am package) </dev/null >&2 9>&- || fail "The build failed."
+  quiet_maven -Dunchecked -pl shell -am package || fail "The build failed."
   # Maven would take these for compiled, and not check their sources in the next ordinary build.
   rm -rf "$PADDOCK_ROOT"/{formats,shell}/target/classes
   mv "$SHELL_TARGET/.built.begin" "$SHELL_TARGET/.built"

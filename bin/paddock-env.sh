@@ -68,6 +68,11 @@ find_jar() {
   [ -n "$JAR" ]
 }
 
+# Runs Maven in the checkout, apart from the caller's input, output and build lock. The wrapper downloads a missing Maven.
+quiet_maven() {
+  (cd "$PADDOCK_ROOT" && "$(command -v mvn || echo ./mvnw)" -q -B "$@") </dev/null >&2 9>&-
+}
+
 # Call before a build. Maven writes into existing jars, which would break a running server or shell: they keep the originals.
 detach_jars() {
   local file

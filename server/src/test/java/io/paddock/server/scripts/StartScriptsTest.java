@@ -384,6 +384,23 @@ class StartScriptsTest {
     }
 
     @Test
+    void aMachineWithoutMavenBuildsWithTheWrapper() throws Exception {
+        Path pom = Files.writeString(installation.script("../pom.xml").normalize(), "newer than the jar");
+        Files.setLastModifiedTime(pom, FileTime.from(Instant.now().plusSeconds(2)));
+        Path wrapper = Files.writeString(pom.resolveSibling("mvnw"), "#!/bin/sh\necho \"$@\" >arguments; exit 1\n");
+        Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        installation.runProgram(
+                Path.of("sh"),
+                "-c",
+                "IFS=:; for each in $PATH; do ln -s \"$each\"/* \"$1\" 2>/dev/null; done; rm -f \"$1/mvn\"; PATH=$1 \"$0\" --prepare",
+                installation.script("start-server.sh").toString(),
+                Files.createDirectory(folder.resolve("programs")).toString());
+
+        assertThat(pom.resolveSibling("arguments")).content().contains(" -pl server");
+    }
+
+    @Test
     void anEnsembleWithAPortInUseStartsNothingAndKeepsNoSettings() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Installation.Outcome outcome = startEnsembleAt(taken.getLocalPort());
