@@ -112,6 +112,12 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
         return folder;
     }
 
+    private static String maven(Path checkout) {
+        boolean isInstalled = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "mvn")));
+        return isInstalled ? "mvn" : checkout.resolve("mvnw").toAbsolutePath().toString();
+    }
+
     private static void build(Path checkout, String commit, Path home) throws IOException, InterruptedException {
         Path work = Files.createTempDirectory(home.getParent(), commit + "-");
         try {
@@ -127,7 +133,7 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
             Files.writeString(jvm, "-XX:TieredStopAtLevel=1 " + Files.readString(jvm));
             run(
                     work,
-                    "mvn",
+                    maven(checkout),
                     "-q",
                     "-B",
                     "-Dunchecked",
