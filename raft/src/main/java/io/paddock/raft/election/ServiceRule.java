@@ -14,7 +14,10 @@ final class ServiceRule {
     /** A follower waits so many timeouts, because a leader that is at fault is replaced sooner. */
     private static final int FOLLOWER_TIMEOUTS = 2;
 
-    /** When a link returns, the first sign of the leader precedes the connections to both of its ports. */
+    /**
+     * When a link returns, the first sign of the leader precedes the connections to both of its ports. One sign counts for
+     * at least a second, so it suffices.
+     */
     private static final long RECONNECT_MS = 500;
 
     private long applied = -1;

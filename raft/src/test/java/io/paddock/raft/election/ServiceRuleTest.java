@@ -147,7 +147,7 @@ final class ServiceRuleTest {
 
     @Test
     void aLinkThatReturnsOnlyInPartSendsTheClientsAway() {
-        assertThat(stopsAfter(HOUR_MS, at -> new View(false, EVEN, false, at, at > 5_000, 0)))
+        assertThat(stopsAfter(HOUR_MS, at -> new View(false, EVEN, false, at, at > 5_000 && at < 6_000, 0)))
                 .isEqualTo(5_500);
     }
 
