@@ -8,7 +8,7 @@ final class MarginTable {
     static final String TITLE = "Lock margins in ms";
     static final String LEGEND = """
             The time from the holder's Disconnected until the next client has the lock, by session timeout.
-            Negative: both had the lock. In parentheses: less than a third of the timeout.
+            Negative: both had the lock. In parentheses: less than a third of the timeout. Marked: larger by more than the noise.
             """;
 
     private final List<Section> sections;

@@ -27,7 +27,7 @@ public record Section(
         this(name, description, verdict, notes, sides, List.of());
     }
 
-    /** Returns the same section with this as its only warning. */
+    /** Returns the same section with one more warning. */
     public Section withWarning(String warning) {
         return new Section(
                 name,
