@@ -6,9 +6,16 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import org.apache.zookeeper.KeeperException;
 
 /** The recovery of all servers after faults. */
 final class Recovery {
+    /** The clients create this znode before the faults. */
+    private static final String PROBED = "/abandoned";
+
     private Recovery() {}
 
     /**
@@ -18,7 +25,7 @@ final class Recovery {
      * @throws io.paddock.cluster.time.DeadlinePassedException if a server does not recover in time
      */
     static Duration await(Servers servers, SoakOptions options) throws InterruptedException {
-        return await(servers, options, "/abandoned");
+        return await(servers, options, PROBED);
     }
 
     /** Does the same with writes to another znode. */
@@ -37,6 +44,18 @@ final class Recovery {
             }
         }
         return Duration.ofNanos(System.nanoTime() - beginNanos);
+    }
+
+    /** Describes each server that rejects the writes of {@link #await} only because it has lost their znode. */
+    static List<String> losses(List<ServerProcess> servers, Deadline deadline) throws InterruptedException {
+        List<String> losses = new ArrayList<>();
+        for (ServerProcess server : servers) {
+            if (OneRequest.error(server.address(), Requests.setData(1, PROBED, "recovered"), deadline)
+                    .equals(OptionalInt.of(KeeperException.Code.NONODE.intValue()))) {
+                losses.add("server " + server.id() + " has lost " + PROBED + ", whose creation was acknowledged");
+            }
+        }
+        return losses;
     }
 
     /** Returns whether the server answers, or its process has ended. */

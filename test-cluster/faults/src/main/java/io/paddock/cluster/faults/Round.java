@@ -129,6 +129,9 @@ final class Round {
             if (violations.isEmpty()) {
                 recoveries.add(Recovery.await(servers, options));
             }
+        } catch (DeadlinePassedException late) {
+            report("durability", Recovery.losses(servers.all(), options.nextStep()));
+            throw late;
         } finally {
             // The decisive election often comes after the faults, and a wrong leader may prevent the recovery.
             checkElections(faults);

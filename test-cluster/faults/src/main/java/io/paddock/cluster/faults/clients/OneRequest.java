@@ -10,6 +10,7 @@ import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Sends one request to one server, in a session of its own. */
 public final class OneRequest {
@@ -20,16 +21,22 @@ public final class OneRequest {
     /** Returns whether the server opened a session and completed the request without an error in time. */
     public static boolean succeeds(InetSocketAddress server, Request request, Deadline deadline)
             throws InterruptedException {
+        return error(server, request, deadline).equals(OptionalInt.of(0));
+    }
+
+    /** Returns the error code of the reply, or nothing if none came in time. */
+    public static OptionalInt error(InetSocketAddress server, Request request, Deadline deadline)
+            throws InterruptedException {
         try (RawClient client = RawClient.connect(server)) {
             Optional<HandshakeReply> session = client.handshake(Handshake.forNewSession(TIMEOUT_MS), deadline);
             if (session.filter(HandshakeReply::isAccepted).isEmpty()) {
-                return false;
+                return OptionalInt.empty();
             }
             int error = client.call(request, deadline).error();
             client.send(Requests.closeSession(request.xid() + 1));
-            return error == 0;
+            return OptionalInt.of(error);
         } catch (IOException | DeadlinePassedException failed) {
-            return false;
+            return OptionalInt.empty();
         }
     }
 }
