@@ -228,15 +228,21 @@ final class CheckedClients implements AutoCloseable {
         return List.copyOf(violations);
     }
 
-    /** Returns the results. Lost writes count even if the run ended before the checks. */
-    Evidence evidence(Optional<String> failure) {
-        List<RegisterOperation> operations = clients.operations();
-        List<RegisterOperation> undone = Anomalies.lostWrites(operations);
+    /** Reports and returns the lost writes that the replies alone prove. */
+    List<RegisterOperation> reportUndoneWrites() {
+        List<RegisterOperation> undone = Anomalies.lostWrites(clients.operations());
         report(
                 "registers",
                 undone.stream()
                         .map(write -> "an acknowledged write is lost: " + write)
                         .toList());
+        return undone;
+    }
+
+    /** Returns the results. Lost writes count even if the run ended before the checks. */
+    Evidence evidence(Optional<String> failure) {
+        List<RegisterOperation> operations = clients.operations();
+        List<RegisterOperation> undone = reportUndoneWrites();
         violations.addAll(servers.problems());
         return new Evidence(
                 stoppedNanos.orElseGet(System::nanoTime),
