@@ -6,6 +6,7 @@ import io.paddock.cluster.bench.special.LargeStep;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.ByteArrayOutputStream;
@@ -34,6 +35,13 @@ final class BenchMainTest {
                 List.of(arguments),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(progress, true, StandardCharsets.UTF_8));
+    }
+
+    /** Uses the release archive, because a checkout's scripts may rebuild the jars that other tests are using. */
+    private int runInstalled(String line) throws IOException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of(line.split(" ", -1)));
+        arguments.addAll(List.of("--home", ReleasedBuild.unpack(folder).toString()));
+        return run(arguments.toArray(String[]::new));
     }
 
     private String printed() {
@@ -73,8 +81,8 @@ final class BenchMainTest {
     }
 
     @Test
-    void theLargeRunReportsEveryStepAndVerifiesSamples() {
-        int status = run("--home ../.. --special large --znodes 2500 --memory none --warmup 0".split(" ", -1));
+    void theLargeRunReportsEveryStepAndVerifiesSamples() throws IOException, InterruptedException {
+        int status = runInstalled("--special large --znodes 2500 --memory none --warmup 0");
 
         assertThat(status).as(printed()).isZero();
         assertThat(LargeStep.names()).allSatisfy(step -> assertThat(printed()).contains(step + ": duration"));
@@ -82,9 +90,8 @@ final class BenchMainTest {
     }
 
     @Test
-    void theSessionsRunCountsTenFiredWatchesForEachSessionAfterBothKills() {
-        int status =
-                run("--home ../.. --special sessions --sessions 30 --rounds 1 --seconds 1 --settle 0".split(" ", -1));
+    void theSessionsRunCountsTenFiredWatchesForEachSessionAfterBothKills() throws IOException, InterruptedException {
+        int status = runInstalled("--special sessions --sessions 30 --rounds 1 --seconds 1 --settle 0");
 
         assertThat(status).as(printed()).isZero();
         assertThat(printed()).contains("follower: watches that fired=300.0", "leader: watches that fired=300.0");
