@@ -10,8 +10,8 @@ public interface WritePath {
     WritePath NONE = new WritePath() {};
 
     /**
-     * Returns how long the peer port of this server's leader has sent nothing, or {@link Long#MAX_VALUE} if it never has.
-     * A working one answers every {@link RaftTimeouts#heartbeatMs}.
+     * Returns how long the peer port of this server's leader has sent nothing, or {@link Long#MAX_VALUE} if it never has,
+     * or if its connections keep breaking before a write arrives. A working one answers every {@link RaftTimeouts#heartbeatMs}.
      */
     default long leaderSilentMs(int leader) {
         return 0;

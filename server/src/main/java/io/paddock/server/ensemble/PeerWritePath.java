@@ -4,6 +4,7 @@ import io.paddock.acl.Identity;
 import io.paddock.command.Command;
 import io.paddock.raft.WritePath;
 import io.paddock.server.ensemble.peer.PeerChannel;
+import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OpCode;
@@ -22,6 +23,7 @@ final class PeerWritePath implements WritePath {
 
     private final WriteBatcher batcher;
     private final PeerChannel peers;
+    private final Leadership leadership;
     private final Owner self;
     private final long periodMs;
     private final AtomicBoolean isProbing = new AtomicBoolean();
@@ -32,9 +34,10 @@ final class PeerWritePath implements WritePath {
     private volatile boolean hasTicked;
 
     /** @param periodMs the time between two calls of {@link #ticked} */
-    PeerWritePath(WriteBatcher batcher, PeerChannel peers, Owner self, long periodMs) {
+    PeerWritePath(WriteBatcher batcher, PeerChannel peers, Leadership leadership, Owner self, long periodMs) {
         this.batcher = batcher;
         this.peers = peers;
+        this.leadership = leadership;
         this.self = self;
         this.periodMs = periodMs;
     }
@@ -56,7 +59,7 @@ final class PeerWritePath implements WritePath {
 
     @Override
     public long leaderSilentMs(int leader) {
-        return peers.leaderSilentMs(leader);
+        return leadership.losesWritesTo(leader) ? Long.MAX_VALUE : peers.leaderSilentMs(leader);
     }
 
     @Override

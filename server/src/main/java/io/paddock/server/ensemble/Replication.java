@@ -128,9 +128,9 @@ public final class Replication {
                 timer::later,
                 fault -> fatal.halt("cannot send writes to the leader any more", fault));
         checkPeriodMs = config.sessions().checkPeriodMs(tickMs);
-        writePath = new PeerWritePath(batcher, membership.peers(), membership.owner(), checkPeriodMs);
         wakeups = new ClientWakeups(published.lock());
         leadership = new Leadership(membership.id(), batcher, statistics, onRoleChange);
+        writePath = new PeerWritePath(batcher, membership.peers(), leadership, membership.owner(), checkPeriodMs);
         LeaseRule rule = new LeaseRule(
                 tickMs, config.ensemble().syncLimitMs(), config.ensemble().isStandalone());
         sessions = new SessionDuties(published, batcher, membership.owner(), statistics, rule);

@@ -19,6 +19,16 @@ public final class Leadership {
 
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
+    /** Fewer broken connections can be bad luck, after which a large write may take its time. */
+    private static final int LOSSES_MAX = 3;
+
+    /** Counts the connections to a leader that broke while writes waited, at one {@link WriteBatcher#progress}. */
+    private record Losses(int leader, long progress, int count) {
+        int countAt(int server, long now) {
+            return server == leader && now == progress ? count : 0;
+        }
+    }
+
     /** A server's role, as clients see it. */
     public enum ServingRole {
         /** This server knows no leader, cannot reach it, is held back, or is left behind. */
@@ -52,6 +62,7 @@ public final class Leadership {
     @GuardedBy("this")
     private boolean isLeftBehind;
 
+    private volatile Losses losses = new Losses(-1, -1, 0);
     private volatile ServingRole role = ServingRole.ALONE;
     private volatile long sinceNanos = System.nanoTime();
 
@@ -86,6 +97,11 @@ public final class Leadership {
     /** Whether another server leads and can be reached, even if this one is held back. */
     public synchronized boolean reachesLeader() {
         return leader.isPresent() && leader.equals(reached);
+    }
+
+    /** Whether connections to this leader keep breaking before the oldest write is applied. Takes no lock. */
+    public boolean losesWritesTo(int server) {
+        return losses.countAt(server, batcher.progress()) >= LOSSES_MAX;
     }
 
     public synchronized void leaderChanged(OptionalInt newLeader) {
@@ -129,6 +145,11 @@ public final class Leadership {
 
     synchronized void channelDown(int server) {
         if (reached.equals(OptionalInt.of(server))) {
+            // Read first, so that a write that is applied meanwhile ends the count.
+            long progress = batcher.progress();
+            if (batcher.forwards() && batcher.outstanding() > 0) {
+                losses = new Losses(server, progress, losses.countAt(server, progress) + 1);
+            }
             reached = OptionalInt.empty();
             update();
         }
@@ -143,12 +164,24 @@ public final class Leadership {
             sinceNanos = System.nanoTime();
             role = now;
         }
+        directWrites(now);
+        onChange.run();
+    }
+
+    @GuardedBy("this")
+    private void directWrites(ServingRole now) {
+        if (reachesLeader() && losesWritesTo(leader.getAsInt())) {
+            // Only a write that arrives shows that this link works again. One copy for each connection suffices.
+            if (!batcher.forwards()) {
+                batcher.follow();
+            }
+            return;
+        }
         switch (now) {
             case LEADING -> batcher.lead(readyTerm);
             case FOLLOWING -> batcher.follow();
             case ALONE -> batcher.waitForLeader();
         }
-        onChange.run();
     }
 
     private void measure(ServingRole next) {

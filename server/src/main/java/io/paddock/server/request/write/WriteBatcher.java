@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
@@ -55,6 +56,7 @@ public final class WriteBatcher implements Runnable {
     private final MpscUnboundedArrayQueue<PendingRequest> arrived = new MpscUnboundedArrayQueue<>(QUEUE_CHUNK);
 
     private final AtomicInteger outstanding = new AtomicInteger();
+    private final AtomicLong progress = new AtomicLong();
     private final AtomicBoolean mustSendAgain = new AtomicBoolean();
     /** Whether the log or the leader has refused something, so that there is a pause of {@link #AGAIN_NANOS}. */
     private final AtomicBoolean isRefused = new AtomicBoolean();
@@ -211,6 +213,11 @@ public final class WriteBatcher implements Runnable {
         return outstanding.get();
     }
 
+    /** Returns a number that grows whenever a batch of this server is applied, or a part of one. */
+    public long progress() {
+        return progress.get();
+    }
+
     /**
      * Called when this server applies its own batch {@code number}. Returns its requests in order, except those that
      * {@link #postponed} has returned, and forgets them.
@@ -246,6 +253,7 @@ public final class WriteBatcher implements Runnable {
 
     private List<PendingRequest> finished(List<PendingRequest> requests) {
         outstanding.addAndGet(-requests.size());
+        progress.incrementAndGet();
         return requests;
     }
 

@@ -3,11 +3,14 @@ package io.paddock.server.ensemble.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.command.Batch;
+import io.paddock.command.Command;
 import io.paddock.command.CommandCodec;
 import io.paddock.server.ensemble.replica.Leadership.ServingRole;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.write.BatchSettings;
+import io.paddock.server.request.write.ServerRequester;
 import io.paddock.server.request.write.WriteBatcher;
+import io.paddock.session.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -68,6 +71,63 @@ class LeadershipTest {
         assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
         leadership.channelUp(OTHER);
         assertThat(leadership.role()).isEqualTo(ServingRole.FOLLOWING);
+    }
+
+    @Test
+    void aWriteThatThreeConnectionsHaveLostIsForwardedUntilItIsApplied() {
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+        breakConnections(5);
+        addWrite();
+        breakConnections(2);
+        assertThat(leadership.losesWritesTo(OTHER)).isFalse();
+        breakConnections(1);
+        assertThat(leadership.losesWritesTo(OTHER)).isTrue();
+        assertThat(leadership.losesWritesTo(OTHER + 1)).isFalse();
+
+        leadership.leftBehind(true);
+        leadership.holdBack(true);
+        leadership.channelUp(OTHER);
+        assertThat(leadership.role()).isEqualTo(ServingRole.ALONE);
+        assertThat(batcher.forwards()).isTrue();
+
+        assertThat(batcher.applied(1)).hasSize(1);
+        assertThat(leadership.losesWritesTo(OTHER)).isFalse();
+    }
+
+    @Test
+    void aFlappingLinkIsGoodEnoughWhileWritesArrive() {
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+        for (int batch = 1; batch <= 5; batch++) {
+            addWrite();
+            breakConnections(2);
+            assertThat(leadership.losesWritesTo(OTHER)).isFalse();
+            assertThat(batcher.applied(batch)).hasSize(1);
+        }
+    }
+
+    @Test
+    void aServerThatIsHeldBackNeitherForwardsNorBlamesItsLink() {
+        leadership.leaderChanged(OptionalInt.of(OTHER));
+        addWrite();
+
+        leadership.holdBack(true);
+        breakConnections(3);
+        leadership.channelUp(OTHER);
+
+        assertThat(batcher.forwards()).isFalse();
+        assertThat(leadership.losesWritesTo(OTHER)).isFalse();
+    }
+
+    private void addWrite() {
+        batcher.add(ServerRequester.write(new Owner(SELF, 1), new Command.Sync(), outcome -> {}));
+    }
+
+    private void breakConnections(int count) {
+        for (int i = 0; i < count; i++) {
+            leadership.channelUp(OTHER);
+            batcher.move();
+            leadership.channelDown(OTHER);
+        }
     }
 
     @Test

@@ -184,6 +184,36 @@ final class SlowLinkTest {
     }
 
     @Test
+    void aFollowerStopsServingWhileEachConnectionBreaksBeforeItsWriteArrives() throws Exception {
+        ServerProcess leader = start(SETTINGS.withSteadyLeader(), IDS);
+        ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
+        Way up = new Way(follower.id(), leader.id());
+        Deadline deadline = Deadline.in(TIMEOUT);
+        try (RawClient client = RawClient.openSession(follower.address(), SESSION_MS)) {
+            network.limit(List.of(up), BYTES_PER_SECOND / 4);
+            client.send(Requests.setData(1, "/", "x".repeat(LARGE_BYTES)));
+
+            while (!contentOf(follower.log().toFile()).contains("does not reach the leader's peer port")) {
+                assertThat(deadline.hasPassed()).as("it keeps its clients").isFalse();
+                awaitPartOfWrite(up);
+                network.reset(leader.id());
+            }
+            awaitPartOfWrite(up);
+            assertThat(follower.words().role()).isEmpty();
+        }
+
+        network.limit(List.of(up), 0);
+        follower.awaitServing(Deadline.in(TIMEOUT));
+        write(follower, 1, 1);
+        awaitEqual();
+    }
+
+    private void awaitPartOfWrite(Way way) throws InterruptedException {
+        long before = network.limitedBytes(way);
+        Deadline.in(TIMEOUT).await("a part arrives", () -> network.limitedBytes(way) > before + BYTES_PER_SECOND / 4);
+    }
+
+    @Test
     void aLeaderThatDiesInTheMiddleOfALargeEntryIsReplacedBeforeTheRestArrives() throws Exception {
         ServerProcess leader = start(SETTINGS, IDS);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
