@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -108,7 +109,12 @@ final class PlantedBugs {
             Recovery.await(servers, options.withRecovery(STUCK_SECONDS));
             return List.of();
         } catch (DeadlinePassedException stuck) {
-            return List.of(new Violation("recovery", stuck.getMessage()));
+            // Servers may have noticed the cause only during this wait.
+            servers.ids().forEach(servers::checkRunning);
+            List<Violation> found = new ArrayList<>(servers.problems());
+            found.addAll(LoggedDamage.find(servers, options.faults()));
+            found.add(new Violation("recovery", stuck.getMessage()));
+            return found;
         }
     }
 }

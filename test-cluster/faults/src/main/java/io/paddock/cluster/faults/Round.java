@@ -1,8 +1,6 @@
 package io.paddock.cluster.faults;
 
-import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.Setup.Feature;
-import io.paddock.cluster.faults.check.ConflictChecker;
 import io.paddock.cluster.faults.check.ElectionChecker;
 import io.paddock.cluster.faults.check.EventChecker;
 import io.paddock.cluster.faults.check.RegisterOperation;
@@ -12,8 +10,6 @@ import io.paddock.cluster.faults.clients.LockingShells;
 import io.paddock.cluster.history.Attempt;
 import io.paddock.cluster.time.DeadlinePassedException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -98,24 +94,11 @@ final class Round {
             }
         } catch (DeadlinePassedException late) {
             violations.add(new Violation("recovery", late.getMessage()));
-            reportCausesOfOutage(clients);
+            // The round does not reach its checks, so run those that need no working server.
+            clients.reportUndoneWrites();
+            violations.addAll(LoggedDamage.find(servers, options.faults()));
         } catch (IllegalStateException failure) {
             violations.add(new Violation("sessions", failure.getMessage() + ": " + failure.getCause()));
-        }
-    }
-
-    /** A round without a recovery does not reach its checks, so this runs those that need no working server. */
-    private void reportCausesOfOutage(CheckedClients clients) throws IOException {
-        clients.reportUndoneWrites();
-        report("replicas", servers.messagesWith("out of service: this server's state differs"));
-        if (options.faults().stream().noneMatch(FaultKind::isExclusive)) {
-            report("durability", servers.messagesWith("has lost its data"));
-            for (ServerProcess server : servers.all()) {
-                report(
-                        "elections",
-                        ConflictChecker.check(
-                                server.id(), Files.readString(server.log(), StandardCharsets.ISO_8859_1)));
-            }
         }
     }
 

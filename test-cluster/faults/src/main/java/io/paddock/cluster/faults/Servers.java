@@ -443,19 +443,6 @@ public final class Servers implements AutoCloseable {
         return Math.toIntExact(count);
     }
 
-    /** Returns each server's first message that contains this text. */
-    List<String> messagesWith(String text) throws IOException {
-        List<String> found = new ArrayList<>();
-        for (ServerProcess server : all()) {
-            try (Stream<String> lines = Files.lines(server.log(), StandardCharsets.ISO_8859_1)) {
-                lines.filter(line -> line.contains(text))
-                        .findFirst()
-                        .ifPresent(line -> found.add("server " + server.id() + ": " + line));
-            }
-        }
-        return found;
-    }
-
     /** Returns what each server has logged since the previous call. Only for the thread of the rounds. */
     Map<Integer, String> newMessages() throws IOException {
         Map<Integer, String> messages = new TreeMap<>();
