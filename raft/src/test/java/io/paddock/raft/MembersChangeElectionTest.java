@@ -84,6 +84,23 @@ final class MembersChangeElectionTest {
         }
     }
 
+    /** It would step down after an election timeout, which is longer here than a stop may take. */
+    @Test
+    void aLeaderThatHasCommittedItsRemovalStopsAtOnce() throws Exception {
+        try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
+            RaftServer.Division leader = ensemble.node().raft().division();
+            LogEntryProto first =
+                    firstEntryOfNewLeader(ensemble, ensemble.members().subList(0, 2));
+            Wait.until(
+                    "the removal to be committed",
+                    () -> leader.getRaftLog().getLastCommittedIndex() > first.getIndex());
+
+            ensemble.node().stop();
+
+            assertThat(leader.getInfo().isAlive()).isFalse();
+        }
+    }
+
     @Test
     void aRemovedVoterThatMissedTheEndOfTheChangeSurvivesItsRejection() throws Exception {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, PlayedEnsemble.SLOW_ELECTIONS)) {
