@@ -217,8 +217,8 @@ public final class PaddockServer implements AutoCloseable {
     private PublishedState obtainState(StateOpener opener) throws IOException {
         ServerRecord.Task task = membership.admission().state().record().task();
         if (task == ServerRecord.Task.SET_ASIDE_ALL || task == ServerRecord.Task.SET_ASIDE_LOG) {
-            store.setAside(membership.admission().state().record(), membership.snapshots());
-            membership.admission().filesAreSetAside(task);
+            ServerRecord record = membership.admission().state().record();
+            membership.admission().setAside(task, store.planSetAside(record, membership.snapshots()));
         }
         PublishedState published = store.state(opener, membership, startupPorts(), host.run()::hasEnded);
         membership.formats().require(published.machine().format());

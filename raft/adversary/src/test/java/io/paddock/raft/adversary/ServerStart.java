@@ -99,8 +99,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
         }
         ServerRecord.Task task = admission.state().record().task();
         if (task == ServerRecord.Task.SET_ASIDE_ALL || task == ServerRecord.Task.SET_ASIDE_LOG) {
-            server.data().setAside(task, snapshots);
-            admission.filesAreSetAside(task);
+            admission.setAside(task, () -> server.data().setAside(task, snapshots));
         }
         state = new SimulatedState(world, server, ledger, random);
         raft = new RaftNode(

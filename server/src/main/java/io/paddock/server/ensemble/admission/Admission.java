@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * Runs {@link AdmissionRule} for one start of a server: gathers facts and answers, stores each record, and then acts. It
  * adds one check that needs the disk: no branch begins from a corrupt store.
  *
- * <p>The thread that starts the server calls {@link #start}, {@link #awaitRaft}, {@link #filesAreSetAside} and {@link
+ * <p>The thread that starts the server calls {@link #start}, {@link #awaitRaft}, {@link #setAside} and {@link
  * #startRaft} in this order. The other methods are thread-safe. Changes of the record are guarded by this and wait for the
  * disk; readers take no lock.
  */
@@ -102,6 +102,12 @@ public final class Admission implements PeerGuard, AutoCloseable {
         void fence(String reason);
     }
 
+    /** Moves files out of the way. Peers that start wait for it, so it should not read them. */
+    public interface FileMove {
+        /** May be repeated, also after a crash. */
+        void run() throws IOException;
+    }
+
     private record Running(RaftNode raft, Replica replica) {}
 
     private record Calls(Probes probes, Contacts contacts) {}
@@ -152,9 +158,13 @@ public final class Admission implements PeerGuard, AutoCloseable {
         }
     }
 
-    /** Records that the files which this task names are out of the way. */
-    public synchronized void filesAreSetAside(ServerRecord.Task task) throws IOException {
+    /**
+     * Moves the files that this task names out of the way, and records that. The record is not written meanwhile, because
+     * parts of it are in the log's directory.
+     */
+    public synchronized void setAside(ServerRecord.Task task, FileMove move) throws IOException {
         requireActive();
+        move.run();
         disk = task == ServerRecord.Task.SET_ASIDE_ALL
                 ? LocalFacts.Disk.EMPTY
                 : new LocalFacts.Disk(LogContent.NONE, 0, disk.store(), disk.clusterId());

@@ -12,6 +12,7 @@ import io.paddock.raft.ratis.StoredLog;
 import io.paddock.server.config.Periods;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Membership;
+import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.OrderFile;
 import io.paddock.server.ensemble.admission.RecordFile;
@@ -41,7 +42,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Provides the store at a start, and knows whether it is corrupt. See docs/decisions/0015-damaged-stores.md.
  *
- * <p>The thread that starts the server calls {@link #open}, then admission decides, perhaps for {@link #setAside}, and then
+ * <p>The thread that starts the server calls {@link #open}, then admission decides, perhaps for {@link #planSetAside}, and then
  * {@link #state} returns the store for Raft. The methods that are used afterwards are thread-safe.
  */
 public final class StoreCondition implements Membership.OwnData {
@@ -238,17 +239,17 @@ public final class StoreCondition implements Membership.OwnData {
         return logDamage;
     }
 
-    /** Moves the files that a task of the admission names out of the way. It may be repeated, also after a crash. */
-    public void setAside(ServerRecord record, SnapshotFiles snapshots) throws IOException {
+    /** Returns the move that the task of this record needs. May read the whole log for that, and close the store. */
+    public Admission.FileMove planSetAside(ServerRecord record, SnapshotFiles snapshots) throws IOException {
         ServerRecord.Task task = record.task();
         boolean hasStore = damage.isPresent() || Math.max(appliedIndex(), snapshots.newestIndex()) >= 0;
         if (damage.isPresent() || (task == ServerRecord.Task.SET_ASIDE_ALL && (hasStore || log.exists()))) {
-            setAsideAll(
-                    mayBeUnique(record, snapshots) ? Long.MAX_VALUE : Math.max(appliedIndex(), snapshots.newestIndex()),
-                    snapshots);
-        } else if (DurableFiles.exists(log.directory())) {
-            files.setAsideLog();
+            long lastEntry =
+                    mayBeUnique(record, snapshots) ? Long.MAX_VALUE : Math.max(appliedIndex(), snapshots.newestIndex());
+            close();
+            return () -> setAsideAll(lastEntry, snapshots);
         }
+        return DurableFiles.exists(log.directory()) ? files::setAsideLog : () -> {};
     }
 
     /** After an operator's decision or a rollback, a leader with as many entries may still lack those of this copy. */
@@ -274,7 +275,6 @@ public final class StoreCondition implements Membership.OwnData {
     }
 
     private void setAsideAll(long lastEntry, SnapshotFiles snapshots) throws IOException {
-        close();
         files.setAsideAll(lastEntry);
         snapshots.startEmpty();
         damage = Optional.empty();
