@@ -153,7 +153,7 @@ public final class MembershipFactory {
         LogLimits usual = LogLimits.USUAL;
         long snapshotBytes = config.storage().snapshotLogBytes();
         return new LogLimits(
-                Math.max(usual.entryBytesMax(), entryBytesMax(config)),
+                entryBytesMax(config),
                 snapshotBytes,
                 usual.snapshotEntries(),
                 Math.min(usual.retainedBytes(), snapshotBytes),
@@ -168,9 +168,10 @@ public final class MembershipFactory {
      * bytes as on the wire.
      */
     static int entryBytesMax(ServerConfig config) {
-        return ENVELOPE_BYTES
+        int own = ENVELOPE_BYTES
                 + 2 * config.requests().batchBytesMax()
                 + 2 * config.limits().frameBytesMax();
+        return Math.max(own, LogLimits.USUAL.entryBytesMax());
     }
 
     /** The longest batch of another server that fits into an entry together with one of this server. */

@@ -102,15 +102,12 @@ public final class PeerRequestHandler implements PeerHandler {
     }
 
     @Override
+    public int batchBytesMax() {
+        return batchBytesMax;
+    }
+
+    @Override
     public boolean onBatch(int server, byte[] batch) {
-        if (batch.length > batchBytesMax) {
-            LOG.error(
-                    "server {} sent a batch of {} bytes, more than {}: all servers need the same jute.maxbuffer",
-                    server,
-                    batch.length,
-                    batchBytesMax);
-            return false;
-        }
         if (parts.isEmpty() || !parts.get().batcher().addForwarded(batch)) {
             return false;
         }

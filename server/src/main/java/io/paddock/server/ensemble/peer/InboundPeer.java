@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +35,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     private static final Logger LOG = LoggerFactory.getLogger(InboundPeer.class);
 
     private static final int REFUSALS_LOGGED_MAX = 1_000;
+    private static final long REFUSED_PAUSE_MS = 500;
 
     /**
      * The parts that all connections share.
@@ -54,7 +57,8 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     private enum State {
         AWAIT_HELLO,
         GREETING,
-        OPEN
+        OPEN,
+        CLOSING
     }
 
     private final Host host;
@@ -79,6 +83,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             }
             case GREETING -> Connections.close(context.channel());
             case OPEN -> serve(context, message);
+            case CLOSING -> {}
         }
     }
 
@@ -145,6 +150,21 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
         Connections.sendLast(context.channel(), new PeerMessage.Refusal(reason));
     }
 
+    /**
+     * All later writes of the sender wait for this batch. It stops serving if its connections keep breaking, and sends the
+     * batch on each new one, so the pause limits that load.
+     */
+    private void refuseBatch(ChannelHandlerContext context, int bytes) {
+        LOG.error(
+                "server {} sent a batch of {} bytes, more than {}: all servers need the same jute.maxbuffer",
+                server,
+                bytes,
+                host.handler().batchBytesMax());
+        state = State.CLOSING;
+        Future<?> unused = context.executor()
+                .schedule(() -> Connections.close(context.channel()), REFUSED_PAUSE_MS, TimeUnit.MILLISECONDS);
+    }
+
     private void logExit(ChannelHandlerContext context, String reason) {
         if (isNew(server + " " + reason)) {
             LOG.warn("server {} exits: {}", server, reason);
@@ -161,7 +181,9 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
         switch (message.kind()) {
             case BATCH -> {
                 byte[] batch = ((PeerMessage.ForwardedBatch) message).bytes().array();
-                if (!host.handler().onBatch(server, batch)) {
+                if (batch.length > host.handler().batchBytesMax()) {
+                    refuseBatch(context, batch.length);
+                } else if (!host.handler().onBatch(server, batch)) {
                     Connections.send(context.channel(), new PeerMessage.NotLeader());
                 }
             }

@@ -21,6 +21,11 @@ public interface PeerHandler extends Responder, LeaderListener {
      */
     boolean onBatch(int server, byte[] batch);
 
+    /** Returns the size of the longest batch that {@link #onBatch} may get. */
+    default int batchBytesMax() {
+        return Integer.MAX_VALUE;
+    }
+
     /** Receives the sessions that {@code server} has heard from, before format 7. */
     void onSessionReport(int server, SessionReport report);
 
