@@ -51,8 +51,7 @@ public final class SocketRpcFactory implements ServerFactory {
         public static Transport of(RaftSettings settings) {
             PeerSockets sockets =
                     new PeerSockets(settings.bindHost(), settings.tls(), settings.proof(), settings.hosts());
-            // The longest request with its envelope.
-            int messageBytesMax = Math.toIntExact(RatisSettings.longestRecord(settings.limits()) + (1 << 20));
+            int messageBytesMax = Math.toIntExact(RatisSettings.longestMessage(settings.limits()));
             // The log contains the members with their addresses. If clients cannot change them, the operator's
             // configuration takes precedence, so a server that has moved is found there.
             Map<RaftPeerId, String> given = settings.reconfigurable()

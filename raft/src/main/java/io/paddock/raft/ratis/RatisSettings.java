@@ -88,7 +88,7 @@ public final class RatisSettings {
                 RaftServerConfigKeys.Log.PREALLOCATED_SIZE_KEY,
                 bytes(Math.min(PREALLOCATED_BYTES, limits.segmentBytes())));
         // A direct buffer that must hold the longest entry.
-        pins.put(RaftServerConfigKeys.Log.WRITE_BUFFER_SIZE_KEY, bytes(longestRecord(limits) + MIB));
+        pins.put(RaftServerConfigKeys.Log.WRITE_BUFFER_SIZE_KEY, bytes(longestMessage(limits) + ENVELOPE_BYTES));
         // A dead peer must not keep the log for ever. How much stays for a lagging one is decided by LogVolume, in
         // bytes; Ratis counts entries.
         pins.put(RaftServerConfigKeys.Log.PURGE_UPTO_SNAPSHOT_INDEX_KEY, "true");
@@ -105,7 +105,7 @@ public final class RatisSettings {
         // Entries are batches already: do not wait for more. The default of 1 ms is a sleep before each RPC.
         pins.put(RaftServerConfigKeys.Log.Appender.WAIT_TIME_MIN_KEY, "0ms");
         // The longest RPC, and the longest entry.
-        pins.put(RaftServerConfigKeys.Log.Appender.BUFFER_BYTE_LIMIT_KEY, bytes(longestRecord(limits)));
+        pins.put(RaftServerConfigKeys.Log.Appender.BUFFER_BYTE_LIMIT_KEY, bytes(longestMessage(limits)));
         pins.put(RaftServerConfigKeys.Log.Appender.BUFFER_ELEMENT_LIMIT_KEY, "0");
         // Only a notice: the checkpoint comes over the peer channel, with checksums, flow control and fsync, and is
         // pinned while it is sent.
@@ -162,9 +162,9 @@ public final class RatisSettings {
         pins.put(RaftServerConfigKeys.ThreadPool.PROXY_CACHED_KEY, "true");
     }
 
-    /** The longest entry as the log and a request have it. */
-    public static long longestRecord(LogLimits limits) {
-        return Math.max(8L * MIB, (long) limits.entryBytesMax() + ENVELOPE_BYTES);
+    /** The longest request. A leader with a higher limit may fill it with one entry, so the log must take as much. */
+    public static long longestMessage(LogLimits limits) {
+        return Math.max(8L * MIB, (long) limits.entryBytesMax() + ENVELOPE_BYTES) + MIB;
     }
 
     private static String bytes(long count) {

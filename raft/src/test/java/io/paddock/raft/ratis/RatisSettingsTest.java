@@ -84,7 +84,8 @@ class RatisSettingsTest {
         assertThat(RaftServerConfigKeys.Log.writeBufferSize(wide).getSizeInt()).isGreaterThanOrEqualTo(appender + 8);
         assertThat(SocketRpcFactory.Transport.of(settings(List.of(ONE, TWO), large))
                         .messageBytesMax())
-                .isGreaterThanOrEqualTo(appender + (1 << 20));
+                .as("room for a request that ends with that entry, but for nothing that the log could not read")
+                .isBetween(entry + (1 << 20), appender);
     }
 
     @Test

@@ -142,8 +142,15 @@ public final class LogSegment {
     }
 
     private void read(File file, LogSegmentStartEnd startEnd, Consumer<LogEntryProto> consumer) throws IOException {
-        try (SegmentedRaftLogInputStream in = new SegmentedRaftLogInputStream(file, startEnd, entryBytesMax, metrics)) {
+        // Only its checksum distinguishes a long entry from a damaged length.
+        SizeInBytes readable = SizeInBytes.valueOf(Math.max(entryBytesMax.getSize(), file.length()));
+        try (SegmentedRaftLogInputStream in = new SegmentedRaftLogInputStream(file, startEnd, readable, metrics)) {
             for (LogEntryProto entry = in.nextEntry(); entry != null; entry = in.nextEntry()) {
+                if (entry.getSerializedSize() > entryBytesMax.getSize()) {
+                    // A leader could not send it.
+                    throw new IOException(file + " has an entry of " + entry.getSerializedSize()
+                            + " bytes: raise jute.maxbuffer to its earlier value");
+                }
                 consumer.accept(entry);
             }
         }

@@ -141,6 +141,18 @@ class LogSegmentTest {
     }
 
     @Test
+    void anEntryAboveALoweredLimitIsRefusedWithItsCause() throws IOException {
+        out.write(entry(START, 1, 5_000));
+        out.flush();
+        File file = segment.getFile();
+
+        assertThatThrownBy(() -> LogSegment.loadSegment(
+                        storage, file, LogSegmentStartEnd.valueOf(START), SizeInBytes.valueOf("1KB"), true, null, null))
+                .hasMessageContaining("raise jute.maxbuffer");
+        assertThat(file).size().isGreaterThan(5_000);
+    }
+
+    @Test
     void aFileWithoutEntriesIsDeleted() throws IOException {
         out.flush();
         assertThat(LogSegment.loadSegment(
