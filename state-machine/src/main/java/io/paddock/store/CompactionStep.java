@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.LiveFileMetaData;
@@ -28,6 +29,8 @@ final class CompactionStep {
 
     /** New tables without deletions may hold replaced values. They are worth rewriting this many times their size. */
     private static final int AMPLIFICATION_MAX = 8;
+    /** Longer than the pause between two steps. */
+    private static final long HURRY_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final RocksDB database;
     private final List<LiveFileMetaData> tables;
@@ -48,6 +51,7 @@ final class CompactionStep {
     void run(long roomBytes, RocksOptions options) throws RocksDBException {
         Optional<byte[]> key = choose(roomBytes);
         if (key.isEmpty()) {
+            hurryRunning(roomBytes, options);
             prepare(roomBytes, options);
             return;
         }
@@ -133,6 +137,15 @@ final class CompactionStep {
         try (Slice from = new Slice(KeyLayout.endOf(new byte[] {KeyLayout.DATA}));
                 Slice to = new Slice(KeyLayout.endOf(new byte[] {KeyLayout.ZNODE}))) {
             return database.getApproximateSizes(List.of(new Range(from, to)), SizeApproximationFlag.INCLUDE_FILES)[0];
+        }
+    }
+
+    /** Deletions wait for RocksDB's own compactions, which can take hours at the pace of an idle store. */
+    private void hurryRunning(long roomBytes, RocksOptions options) {
+        List<LiveFileMetaData> input =
+                tables.stream().filter(LiveFileMetaData::beingCompacted).toList();
+        if (hasDeletionsAbove(lastLevel) && !input.isEmpty() && bytes(input) <= roomBytes) {
+            options.hurry(HURRY_NANOS);
         }
     }
 

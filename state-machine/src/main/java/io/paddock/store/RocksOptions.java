@@ -73,6 +73,9 @@ final class RocksOptions implements AutoCloseable {
     /** Guarded by this. */
     private boolean isUrgent;
 
+    /** Guarded by this. */
+    private long hurriedUntilNanos = System.nanoTime();
+
     private RocksOptions(Options options) {
         this.options = own(options);
         // The Raft log serves as the write-ahead log.
@@ -211,7 +214,7 @@ final class RocksOptions implements AutoCloseable {
 
     /** Limits how fast compactions read, unless they are urgent. */
     synchronized void pace(long bytesPerSecond) {
-        if (!isUrgent && bytesPerSecond != merging.getBytesPerSecond()) {
+        if (!isUrgent && System.nanoTime() - hurriedUntilNanos >= 0 && bytesPerSecond != merging.getBytesPerSecond()) {
             merging.setBytesPerSecond(bytesPerSecond);
         }
     }
@@ -220,6 +223,12 @@ final class RocksOptions implements AutoCloseable {
     synchronized void setUrgent(boolean urgent) {
         pace(CompactionThrottle.FASTEST);
         isUrgent = urgent;
+    }
+
+    /** Lifts that limit for a time, for a compaction that the caller does not wait for. */
+    synchronized void hurry(long nanos) {
+        pace(CompactionThrottle.FASTEST);
+        hurriedUntilNanos = System.nanoTime() + nanos;
     }
 
     /** Releases the native objects in reverse order. */

@@ -7,17 +7,65 @@ import io.paddock.machine.StateBuilder;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeStat;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.CompactionOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 class CompactionStepTest {
     private static final int MIB = 1 << 20;
 
     @TempDir
     Path directory;
+
+    /** At the slowest pace, the running compaction would take four minutes. */
+    @Test
+    void aRunningCompactionIsNotThrottledWhileDeletionsWait() throws Exception {
+        try (RocksOptions options = RocksOptions.forStore(StoreSettings.DEFAULT);
+                RocksDB database =
+                        RocksDB.open(options.options().setDisableAutoCompactions(true), directory.toString());
+                CompactionOptions output = new CompactionOptions()) {
+            // Before the first read, because the limiter keeps the allowance of a faster pace.
+            options.pace(CompactionThrottle.SLOWEST);
+            addTable(database, options, KeyLayout.DATA);
+            String table = database.getLiveFilesMetaData().get(0).fileName();
+            addTable(database, options, KeyLayout.EPHEMERAL);
+            database.delete(new byte[] {KeyLayout.DATA, 0});
+            database.flush(options.flushAndWait());
+            FutureTask<List<String>> running = new FutureTask<>(
+                    () -> database.compactFiles(output, List.of(table), database.numberLevels() - 1, 0, null));
+            new Thread(running).start();
+
+            try {
+                long begin = System.nanoTime();
+                while (!running.isDone() && System.nanoTime() - begin < TimeUnit.MINUTES.toNanos(1)) {
+                    new CompactionStep(database, OptionalLong.empty()).run(20L * MIB, options);
+                    // As each write does.
+                    options.pace(CompactionThrottle.SLOWEST);
+                }
+                assertThat(running).isDone();
+            } finally {
+                options.setUrgent(true);
+                running.get();
+            }
+        }
+    }
+
+    private static void addTable(RocksDB database, RocksOptions options, byte prefix) throws RocksDBException {
+        byte[] value = new byte[MIB / 8];
+        new SplittableRandom(1).nextBytes(value);
+        for (int i = 0; i < 128; i++) {
+            database.put(options.writeOptions(), new byte[] {prefix, (byte) i}, value);
+        }
+        database.flush(options.flushAndWait());
+    }
 
     @Tag("long")
     @Test
@@ -43,7 +91,7 @@ class CompactionStepTest {
 
             store.compact(MIB);
             assertThat(store.footprint().tableBytes()).as("without room").isGreaterThan(600L * MIB);
-            // A step does nothing while a throttled compaction of RocksDB's own has its tables.
+            // A step does not wait for a compaction of RocksDB's own.
             long begin = System.nanoTime();
             while (store.footprint().tableBytes() > 405L * MIB
                     && System.nanoTime() - begin < TimeUnit.MINUTES.toNanos(3)) {
