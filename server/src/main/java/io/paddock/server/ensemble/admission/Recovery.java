@@ -101,7 +101,7 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         if (!isLossAllowed() && (!allHaveLogs || facts.settings().isStandalone() || mayHaveGrown())) {
             return Optional.empty();
         }
-        int best = bestOf(voters);
+        int best = bestToLead(voters);
         LogPosition last = survey.report(best).last();
         if (survey.report(best).hasLog()) {
             Rollback rollback = new Rollback(last, facts.nowMs());
@@ -111,14 +111,30 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         return best == survey.self() ? Optional.of(source(survey.membership().asOneList(), last)) : Optional.empty();
     }
 
+    /** Returns the voter with the best copy, unless a rollback to that copy has shown that it cannot be elected. */
+    private int bestToLead(Set<Integer> voters) {
+        Set<Integer> others = new TreeSet<>(voters);
+        others.removeIf(voter -> !survey.report(voter).hasLog() || hasLostVoteInRollback(voter));
+        int best = bestOf(voters);
+        return hasLostVoteInRollback(best) && !others.isEmpty() ? bestOf(others) : best;
+    }
+
+    /** Only a sound server reports the members of its own log, which decide whether it campaigns. */
+    private boolean hasLostVoteInRollback(int server) {
+        ServerReport report = survey.report(server);
+        return report.phase().isSound()
+                && !report.membership().hasVoter(server)
+                && report.rollback().map(Rollback::from).equals(Optional.of(report.last()));
+    }
+
     /** Returns the rollback to the best copy, if a voter has decided on it. It may have fenced a server that this one awaits. */
     private Optional<Rollback> begunRollback() {
         Set<Integer> answering = new TreeSet<>(voters());
         answering.removeAll(absentVoters());
         return answering.stream()
                 .flatMap(voter -> survey.report(voter).rollback().stream())
-                .filter(rollback ->
-                        rollback.from().equals(survey.report(bestOf(answering)).last()))
+                .filter(rollback -> rollback.from()
+                        .equals(survey.report(bestToLead(answering)).last()))
                 .findFirst();
     }
 
