@@ -419,7 +419,9 @@ public final class AdmissionRule {
             counters = counters.announcingTo(peer);
             if (!reply.hasConfirmed()) {
                 announceTo.add(peer);
-            } else if (!reply.isRolledBack() && !disputes.isServiceInDoubt(reply.report())) {
+            } else if (!reply.isRolledBack()
+                    && !disputes.isServiceInDoubt(reply.report())
+                    && !disputes.mayRollBackFurther(reply.report())) {
                 trusted.add(peer);
             }
         }

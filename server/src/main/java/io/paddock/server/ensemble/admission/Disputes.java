@@ -104,6 +104,12 @@ record Disputes(ServerRecord record, Survey survey) {
                 + " entries up to " + survey.own().last().index());
     }
 
+    /** Returns whether a peer may pass over this server's log. It could lead before its next answer fences this server. */
+    boolean mayRollBackFurther(ServerReport peer) {
+        return survey.own().isChosenCopyWithoutVote(survey.self())
+                && peer.last().isBefore(survey.own().last());
+    }
+
     /** Returns whether a voter has served from an old copy. Its leader may then lack entries that this server has. */
     boolean isServiceInDoubt(ServerReport peer) {
         return !survey.own().isServing()

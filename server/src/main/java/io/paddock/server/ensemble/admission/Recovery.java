@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Decides what replaces the promises that a server has lost. Each result is its next record. */
 record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
@@ -111,20 +112,28 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         return best == survey.self() ? Optional.of(source(survey.membership().asOneList(), last)) : Optional.empty();
     }
 
-    /** Returns the voter with the best copy, unless a rollback to that copy has shown that it cannot be elected. */
+    /** Returns the voter with the best copy, or the next if nobody can lead with it and a rollback would fence it. */
     private int bestToLead(Set<Integer> voters) {
-        Set<Integer> others = new TreeSet<>(voters);
-        others.removeIf(voter -> !survey.report(voter).hasLog() || hasLostVoteInRollback(voter));
         int best = bestOf(voters);
-        return hasLostVoteInRollback(best) && !others.isEmpty() ? bestOf(others) : best;
+        Set<Integer> others = new TreeSet<>(voters);
+        others.removeIf(voter -> !survey.report(voter).hasLog() || isUnelectable(voter));
+        if (!isUnelectable(best) || others.isEmpty()) {
+            return best;
+        }
+        Rollback toNext = new Rollback(survey.report(bestOf(others)).last(), facts.nowMs());
+        return toNext.hasLost(survey.report(best).last()) ? bestOf(others) : best;
     }
 
-    /** Only a sound server reports the members of its own log, which decide whether it campaigns. */
-    private boolean hasLostVoteInRollback(int server) {
+    /** Whether no voter of this server's log has that log. Only a sound server reports the members of its own log. */
+    private boolean isUnelectable(int server) {
         ServerReport report = survey.report(server);
-        return report.phase().isSound()
-                && !report.membership().hasVoter(server)
-                && report.rollback().map(Rollback::from).equals(Optional.of(report.last()));
+        if (!report.phase().isSound() || !report.isChosenCopyWithoutVote(server)) {
+            return false;
+        }
+        Set<Integer> voters = new TreeSet<>(report.membership().quorum().voters());
+        voters.removeIf(voter -> survey.isFencedBy(report.rollback().orElseThrow(), voter));
+        return absent(voters).isEmpty()
+                && voters.stream().allMatch(voter -> survey.report(voter).last().isBefore(report.last()));
     }
 
     /** Returns the rollback to the best copy, if a voter has decided on it. It may have fenced a server that this one awaits. */
@@ -133,8 +142,9 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
         answering.removeAll(absentVoters());
         return answering.stream()
                 .flatMap(voter -> survey.report(voter).rollback().stream())
-                .filter(rollback -> rollback.from()
-                        .equals(survey.report(bestToLead(answering)).last()))
+                .filter(rollback -> Stream.of(bestOf(answering), bestToLead(answering))
+                        .anyMatch(best ->
+                                rollback.from().equals(survey.report(best).last())))
                 .findFirst();
     }
 

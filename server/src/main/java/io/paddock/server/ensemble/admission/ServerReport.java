@@ -108,6 +108,11 @@ public record ServerReport(
         return ClusterId.isNamed(clusterId) || hasLog() || (phase == Phase.WAITING && copy == Copy.STORE);
     }
 
+    /** Returns whether the server, which has this id, has rolled back to its own log and is no voter in it. */
+    boolean isChosenCopyWithoutVote(int server) {
+        return !membership.hasVoter(server) && rollback.map(Rollback::from).equals(Optional.of(last));
+    }
+
     /** Returns whether the server has begun a branch that has had no leader yet. */
     public boolean isSourceOfBranch() {
         return copy == Copy.LOG

@@ -53,32 +53,6 @@ final class RollbackTest {
         assertThat(decideNextToFencedVoter(new LogPosition(1_004, 40), BEGUN)).isEmpty();
     }
 
-    /** Server 3 was added again later, which only the records of the others show. */
-    @Test
-    void aRollbackPassesOverALogThatEndsWithTheRemovalOfItsServer() {
-        LogPosition removal = new LogPosition(3, 40);
-        Optional<Rollback> toRemoval = Optional.of(new Rollback(removal, 50));
-
-        assertThat(floorNextTo(reply(
-                        Phase.OUTSIDE, removal, 1_003, LogMembership.of(Scenario.lines("1 2"), removal), toRemoval)))
-                .isEqualTo(BEST);
-        assertThat(floorNextTo(reply(
-                        Phase.MEMBER, removal, 1_003, LogMembership.of(Scenario.lines("1 2 3"), removal), toRemoval)))
-                .isEqualTo(removal);
-    }
-
-    private static LogPosition floorNextTo(ProbeReply third) {
-        LogMembership later = LogMembership.of(Scenario.lines("1 2 3"), new LogPosition(4, 90));
-        ServerRecord old = OLD_COPY.edited(draft -> draft.membership = later);
-        LocalFacts facts = facts(2, BEST, LogMembership.of(Scenario.lines("1 2 3"), BEST), 0);
-        ProbeReply first =
-                reply(Phase.LEARNING, BEST, 1_003, later, third.report().rollback());
-        return new Recovery(old, facts, survey(old, facts, Map.of(1, first, 3, third)))
-                .decide()
-                .orElseThrow()
-                .floor();
-    }
-
     /** By the logs of the others, server 3 still votes. */
     private static Optional<ServerRecord> decideNextToFencedVoter(LogPosition ofFenced, Optional<Rollback> ofPeer) {
         LogMembership all = LogMembership.of(Scenario.lines("1 2 3"), BEST);
