@@ -33,14 +33,14 @@ final class UnelectableCopyTest {
     }
 
     @Test
-    void theyKeepALogWhoseServerCanBeElected() {
+    void theOthersKeepALogWhoseServerCanBeElected() {
         replies.put(3, restored(Phase.MEMBER, REMOVAL, "1 2 3"));
 
         assertThat(floorOfSecond()).contains(REMOVAL);
     }
 
     @Test
-    void theyKeepALogThatOneOfItsVotersMayHave() {
+    void theOthersKeepALogThatOneOfItsVotersMayHave() {
         replies.put(3, restored(Phase.OUTSIDE, REMOVAL, "1 2 4"));
         assertThat(floorOfSecond()).contains(REMOVAL);
 
@@ -49,7 +49,7 @@ final class UnelectableCopyTest {
     }
 
     @Test
-    void theyKeepALogThatTheirRollbackWouldNotFence() {
+    void theOthersKeepALogThatTheirRollbackWouldNotFence() {
         LogPosition afterEarlierRollback = new LogPosition(5_000, 40);
         replies.put(3, restored(Phase.OUTSIDE, afterEarlierRollback, "1 2"));
 
@@ -57,7 +57,7 @@ final class UnelectableCopyTest {
     }
 
     @Test
-    void theyPassOverASecondSuchLog() {
+    void theOthersPassOverASecondSuchLog() {
         later = members("1 2 3 4", later.at());
         replies.put(3, restored(Phase.OUTSIDE, REMOVAL, "1 2 4"));
         replies.put(4, restored(Phase.FENCED, new LogPosition(3, 44), "1 2"));
