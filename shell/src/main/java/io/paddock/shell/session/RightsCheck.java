@@ -1,6 +1,7 @@
 package io.paddock.shell.session;
 
 import io.paddock.shell.outcome.ShellFailure;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -29,21 +30,22 @@ public final class RightsCheck {
             try {
                 return ServerExtension.readReserved(client, request);
             } catch (KeeperException.ConnectionLossException lost) {
-                requireAnswer((SizeCheckingClient) client);
+                requireAnswer(client);
             }
         }
         throw ShellFailure.noConnection("The server has not finished checking your permissions on all znodes. It skips"
                 + " that check for the super user, and if paddock.operators is set");
     }
 
-    /** Each server that is down fails one request. */
-    private static void requireAnswer(SizeCheckingClient client) throws KeeperException, InterruptedException {
-        for (int left = client.serverCount(); ; left--) {
+    /** The client tries all servers within a session timeout. Each broken connection can fail several requests. */
+    private static void requireAnswer(ZooKeeper client) throws KeeperException, InterruptedException {
+        long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(client.getSessionTimeout());
+        while (true) {
             try {
                 ServerExtension.features(client);
                 return;
             } catch (KeeperException.ConnectionLossException lost) {
-                if (left <= 1) {
+                if (System.nanoTime() - endNanos >= 0) {
                     throw lost;
                 }
             }

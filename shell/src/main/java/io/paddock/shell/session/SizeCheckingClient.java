@@ -41,10 +41,6 @@ final class SizeCheckingClient extends ZooKeeperAdmin {
         this.settings = settings;
     }
 
-    int serverCount() {
-        return hostProvider.size();
-    }
-
     @Override
     public Stat setData(String path, byte[] data, int version) throws KeeperException, InterruptedException {
         check(lengthOf(data));

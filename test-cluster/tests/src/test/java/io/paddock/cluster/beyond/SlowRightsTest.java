@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,13 +50,16 @@ final class SlowRightsTest {
             holder.zookeeper().create("/held", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             holder.zookeeper().create("/held/lock-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
             down.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-            Hold first = relay.hold("/zookeeper/paddock/");
+            // The client can also fail the next request, while it cleans up the connection that broke.
+            List<Hold> lost = List.of(relay.hold("/zookeeper/paddock/"), relay.hold("/zookeeper/paddock"));
             Process shell =
                     new ShellProgram(relay.connectString() + ",127.0.0.1:" + down.getLocalPort()).start(output, words);
             try {
-                Deadline.in(Duration.ofMinutes(2)).await("the shell asks", first.reached()::isDone);
-                relay.cut();
-                first.released().complete(null);
+                for (Hold request : lost) {
+                    Deadline.in(Duration.ofMinutes(2)).await("the shell asks", request.reached()::isDone);
+                    relay.cut();
+                    request.released().complete(null);
+                }
                 int status = shell.waitFor();
 
                 assertThat(output).content().contains(expected);
