@@ -163,6 +163,7 @@ final class CheckedClients implements AutoCloseable {
             report("watches", EventChecker.check(watches.events(), timeline));
         }
         report("watches", watches.problems());
+        report("sessions", watches.sessionProblems());
     }
 
     private void report(String check, List<String> found) {

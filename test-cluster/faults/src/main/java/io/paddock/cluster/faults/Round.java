@@ -83,6 +83,7 @@ final class Round {
                         .filter(fault -> upgrade.isEmpty() || fault.kind().suitsFirstRelease())
                         .toList());
                 report("watches", clients.watches().problems());
+                report("sessions", clients.watches().sessionProblems());
                 if (!violations.isEmpty()) {
                     break;
                 }

@@ -48,6 +48,9 @@ public final class WatchingClient implements AutoCloseable {
     @GuardedBy("this")
     private int connection;
 
+    @GuardedBy("this")
+    private boolean hasExpired;
+
     /** The connection on which the persistent watch must get the events of all later changes. */
     @GuardedBy("this")
     private int settledConnection = -1;
@@ -125,6 +128,8 @@ public final class WatchingClient implements AutoCloseable {
                 problems.add("a watch fired without a change: " + path + " had version " + before + " and then "
                         + stat.getVersion());
             }
+        } else if (code == Code.SESSIONEXPIRED) {
+            hasExpired = true;
         } else {
             problems.add("a client that watches got an unexpected error: " + code);
         }
@@ -189,6 +194,11 @@ public final class WatchingClient implements AutoCloseable {
     /** Returns all events of the persistent watch. */
     public synchronized List<Event> events() {
         return List.copyOf(events);
+    }
+
+    /** Describes the loss of the session, which is no fault of the watches. */
+    public synchronized List<String> sessionProblems() {
+        return hasExpired ? List.of("the session of a client that watches expired") : List.of();
     }
 
     /** Returns a description of each wrong event and unexpected error. */
