@@ -241,6 +241,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
+            <proc>none</proc>
             <compilerArgs>
               <!-- Text is put together by plain code: what Java makes at run time for it instead costs a start a tenth of a second. -->
               <arg>-XDstringConcat=inline</arg>
@@ -300,71 +301,29 @@
               </palantirJavaFormat>
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <id>format</id>
-              <phase>process-sources</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
-    </plugins>
   </build>
   <profiles>
     <profile>
-      <id>checked</id>
-      <activation>
-        <property>
-          <name>!unchecked</name>
-        </property>
-      </activation>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <showWarnings>true</showWarnings>
-                <compilerArgs combine.children="append">
-                  <!-- Not what annotations of libraries' own classes lack. -->
-                  <arg>-Xlint:all,-processing,-classfile</arg>
-                  <arg>-Werror</arg>
-                  <!-- A link in a comment must lead somewhere. -->
-                  <arg>-Xdoclint:reference</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true</arg>
-                </compilerArgs>
-                <annotationProcessorPaths>
-                  <path>
-                    <groupId>com.google.errorprone</groupId>
-                    <artifactId>error_prone_core</artifactId>
-                    <version>${error-prone.version}</version>
-                  </path>
-                  <path>
-                    <groupId>com.uber.nullaway</groupId>
-                    <artifactId>nullaway</artifactId>
-                    <version>${nullaway.version}</version>
-                  </path>
-                </annotationProcessorPaths>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
+      <!-- No build runs a linter. .ci/lint_java.py gets the compiler's plugins from here. -->
+      <id>linters</id>
+      <dependencies>
+        <dependency>
+          <groupId>com.google.errorprone</groupId>
+          <artifactId>error_prone_core</artifactId>
+          <version>${error-prone.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>com.uber.nullaway</groupId>
+          <artifactId>nullaway</artifactId>
+          <version>${nullaway.version}</version>
+        </dependency>
+      </dependencies>
     </profile>
     <profile>
-      <!-- For the start scripts: only the product, in a fifth of the time. -->
+      <!-- For the start scripts: compiles no tests. -->
       <id>unchecked</id>
       <activation>
         <property>
@@ -373,21 +332,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <proc>none</proc>
-              </configuration>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
     </profile>
     <profile>
       <!-- For bin/check, together with "unchecked". -->
@@ -399,11 +344,10 @@
         <surefire.forks>2</surefire.forks>
       </properties>
     </profile>
-    <!-- The selections of tests. bin/check runs each with "unchecked" and "packages.skip", after one complete build. -->
+    <!-- The selections of tests. bin/check runs each with "packages.skip", after one complete build. -->
     <profile>
       <id>safety</id>
       <properties>
-        <maven.test.skip>false</maven.test.skip>
         <selected.tests>!surface &amp; !release</selected.tests>
       </properties>
     </profile>
@@ -411,7 +355,6 @@
       <!-- The groups "safety" and "surface". -->
       <id>long</id>
       <properties>
-        <maven.test.skip>false</maven.test.skip>
         <selected.tests>!release</selected.tests>
         <applications.skip>false</applications.skip>
       </properties>
@@ -419,7 +362,6 @@
     <profile>
       <id>release</id>
       <properties>
-        <maven.test.skip>false</maven.test.skip>
         <selected.tests>release</selected.tests>
         <test.timeout>90 m</test.timeout>
       </properties>

@@ -98,7 +98,8 @@
 
   <profiles>
     <profile>
-      <id>checked</id>
+      <!-- For bin/jmh. -->
+      <id>generated-benchmarks</id>
       <activation>
         <property>
           <name>!unchecked</name>
@@ -113,21 +114,14 @@
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
-                  <annotationProcessorPaths combine.children="append">
+                  <proc combine.self="override" />
+                  <annotationProcessorPaths>
                     <path>
                       <groupId>org.openjdk.jmh</groupId>
                       <artifactId>jmh-generator-annprocess</artifactId>
                       <version>${jmh.version}</version>
                     </path>
                   </annotationProcessorPaths>
-                  <compilerArgs combine.self="override">
-                    <!-- As everywhere, but for what JMH generates. -->
-                    <arg>-Xlint:all,-processing</arg>
-                    <arg>-Werror</arg>
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepOpt:NullAway:OnlyNullMarked=true -XepExcludedPaths:.*/generated-test-sources/.*</arg>
-                  </compilerArgs>
                 </configuration>
               </execution>
             </executions>
