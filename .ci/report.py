@@ -2,22 +2,23 @@
 """Sums up the test reports of all modules, and decides the outcome.
 
 Maven continues after a failed test, so that one run shows all failures.
-A skipped test counts as a failure if the variable CI is "true".
+A skipped test counts as a failure if the variable CI is "true". So does, in
+any case, a class or a run that starts more than .ci/budget.tsv allows.
 """
 
 import argparse
 import os
 import sys
-from dataclasses import dataclass
+from collections import Counter
+from dataclasses import dataclass, replace
 from pathlib import Path
 from xml.etree import ElementTree
 
+import budget
+
 CLASSES_SHOWN = 20
 REASON_MAX = 1000
-# The order of shorter classes does not matter.
-SECONDS_RECORDED_MIN = 10
-DURATIONS = Path(".ci/durations.tsv")
-COSTS = Path("test-cluster/target/costs.tsv")
+KIT_COSTS = Path("test-cluster/target/costs.tsv")
 
 
 @dataclass(frozen=True)
@@ -25,14 +26,6 @@ class Test:
     name: str
     outcome: str
     reason: str
-
-
-@dataclass(frozen=True)
-class Suite:
-    module: str
-    name: str
-    seconds: float
-    tests: list[Test]
 
 
 def read_test(case: ElementTree.Element) -> Test:
@@ -52,63 +45,75 @@ def read_tests(suite: ElementTree.Element, name: str) -> list[Test]:
     return tests or [Test(name, "skipped", "none of its tests ran")]
 
 
-def read_suites() -> list[Suite]:
-    suites = []
+def read_reports() -> list[Test]:
+    tests = []
     for modules in ("*", "*/*"):
         for file in Path().glob(modules + "/target/surefire-reports/*.xml"):
             root = ElementTree.parse(file).getroot()
-            name = root.get("name", "").partition("(")[0]
-            suites.append(Suite(
-                file.parents[2].as_posix(),
-                name,
-                float(root.get("time", "0").replace(",", "")),
-                read_tests(root, name)))
-    return sorted(suites, key=lambda suite: -suite.seconds)
+            tests += read_tests(root, root.get("name", "").partition("(")[0])
+    return tests
 
 
-def read_costs() -> dict[str, tuple[float, int]]:
-    """Returns the CPU time and server starts that CostListener has seen."""
-    costs: dict[str, tuple[float, int]] = {}
-    lines = COSTS.read_text().splitlines() if COSTS.exists() else []
+def read_costs() -> dict[budget.Key, budget.Cost]:
+    """Joins the queue's data and the servers that CostListener has seen."""
+    starts: Counter[str] = Counter()
+    lines = KIT_COSTS.read_text().splitlines() if KIT_COSTS.exists() else []
     for line in lines:
-        _, own, children, starts, name = line.split("\t")
-        cpu, count = costs.get(name, (0.0, 0))
-        costs[name] = (cpu + float(own) + float(children), count + int(starts))
+        *_, count, name = line.split("\t")
+        starts[name] += int(count)
+    costs = {
+        key: replace(cost, servers=starts[key[1]])
+        if key[0].startswith("test-cluster") else cost
+        for key, cost in budget.read(budget.MEASURED).items()}
+    if costs:
+        costs[budget.RUN] = replace(
+            costs[budget.RUN],
+            servers=sum(cost.servers for cost in costs.values()))
     return costs
 
 
-def print_longest(suites: list[Suite]) -> None:
-    costs = read_costs()
-    print("seconds  CPU seconds  server starts  class")
-    for suite in suites[:CLASSES_SHOWN]:
-        cpu, starts = "", ""
-        if suite.name in costs and suite.module.startswith("test-cluster"):
-            cpu = f"{costs[suite.name][0]:.0f}"
-            starts = str(costs[suite.name][1])
-        print(f"{suite.seconds:7.0f}  {cpu:>11}  {starts:>13}  {suite.name}")
+def print_costs(costs: dict[budget.Key, budget.Cost]) -> None:
+    classes = sorted((key for key in costs if key != budget.RUN),
+                     key=lambda key: -costs[key].cpu_seconds)
+    print("CPU seconds  seconds  servers  JVMs  class")
+    for module, name in classes[:CLASSES_SHOWN]:
+        cost = costs[module, name]
+        print(f"{cost.cpu_seconds:11.0f}  {cost.seconds:7.0f}"
+              f"  {cost.servers:7}  {cost.jvms:4}  {name} in {module}")
+    run = costs.get(budget.RUN, budget.Cost())
+    print(f"{len(classes)} classes took {run.cpu_seconds:.0f} CPU seconds, and"
+          f" started {run.servers} servers and {run.jvms} JVMs."
+          f" The CPUs were idle for {run.seconds:.0f} s in total.")
 
 
-def record_durations(suites: list[Suite]) -> None:
-    rows = sorted(
-        f"{suite.module}\t{suite.name}\t{suite.seconds:.0f}\n"
-        for suite in suites if suite.seconds >= SECONDS_RECORDED_MIN)
-    DURATIONS.write_text("".join(rows))
+def budget_faults(costs: dict[budget.Key, budget.Cost]) -> list[str]:
+    if len(costs) < 2:
+        return ["no class has passed through the queue"]
+    return budget.excesses(costs, budget.read(budget.BUDGET))
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument(
         "--record", action="store_true",
-        help=f"write the durations to {DURATIONS}")
+        help=f"fit the classes in {budget.BUDGET} to the last run")
+    parser.add_argument(
+        "--no-budget", action="store_true", help="allow any number of starts")
     arguments = parser.parse_args()
     os.chdir(Path(__file__).resolve().parents[1])
-    suites = read_suites()
+    costs = read_costs()
     if arguments.record:
-        record_durations(suites)
-    print_longest(suites)
+        budget.write(budget.BUDGET,
+                     budget.renewed(costs, budget.read(budget.BUDGET)))
+    print_costs(costs)
+    faults = [] if arguments.no_budget else budget_faults(costs)
+    for fault in faults:
+        print(f"OVER BUDGET: {fault}")
+    if faults:
+        print('See "Keep a test cheap" in CONTRIBUTING.md.')
 
     counts = {"passed": 0, "failed": 0, "skipped": 0}
-    for test in (test for suite in suites for test in suite.tests):
+    for test in read_reports():
         counts[test.outcome] += 1
         if test.outcome != "passed":
             print(f"{test.outcome.upper()} {test.name}: {test.reason}")
@@ -116,7 +121,8 @@ def main() -> int:
     if skips_fail:
         print("In CI, a skipped test fails the check.")
     print(", ".join(f"{count} {name}" for name, count in counts.items()))
-    return int(skips_fail or counts["failed"] > 0 or counts["passed"] == 0)
+    return int(skips_fail or bool(faults)
+               or counts["failed"] > 0 or counts["passed"] == 0)
 
 
 if __name__ == "__main__":

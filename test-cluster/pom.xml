@@ -12,6 +12,7 @@
   <description>Everything that runs real servers: the test kit, comparison with ZooKeeper, benchmark and system tests.</description>
 
   <modules>
+    <module>queue</module>
     <module>kit</module>
     <!-- By far the longest. The other modules are built at the same time. -->
     <module>tests</module>
@@ -71,4 +72,19 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The queue of bin/check decides how many of these JVMs work. -->
+      <id>queue</id>
+      <activation>
+        <property>
+          <name>tests.queue</name>
+        </property>
+      </activation>
+      <properties>
+        <surefire.forks>2</surefire.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>

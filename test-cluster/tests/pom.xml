@@ -111,36 +111,19 @@
     </dependency>
   </dependencies>
 
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-test</id>
-            <configuration>
-              <excludedGroups>last</excludedGroups>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- When the other modules have usually ended: classes whose requests need seconds of CPU time, next to some that mostly wait. -->
-            <id>last</id>
-            <phase>test</phase>
-            <goals>
-              <goal>test</goal>
-            </goals>
-            <configuration>
-              <groups>last &amp; (${selected.tests})</groups>
-              <forkCount>3</forkCount>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
-
   <profiles>
+    <profile>
+      <!-- Enough for all places of the queue, while some JVMs wait with a timed class. -->
+      <id>queue</id>
+      <activation>
+        <property>
+          <name>tests.queue</name>
+        </property>
+      </activation>
+      <properties>
+        <surefire.forks>6</surefire.forks>
+      </properties>
+    </profile>
     <profile>
       <!-- A run that builds no packages does not wait for the tests of the modules in them. -->
       <id>packages</id>

@@ -153,11 +153,10 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
     }
 
     private static void run(Path folder, String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .inheritIO()
-                .start();
-        int status = process.waitFor();
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(folder.toFile()).inheritIO();
+        builder.environment().putAll(ServerArchives.PREPARATION);
+        int status = builder.start().waitFor();
         if (status != 0) {
             throw new IllegalStateException(
                     String.join(" ", command) + " in " + folder + " exited with status " + status);

@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
  * kind of server, and RocksDB's native library. Without the unpacked library, every server unpacks its own copy.
  */
 final class ServerArchives {
+    /** The environment of a process whose work serves all tests, so that CI does not charge the first one for it. */
+    static final Map<String, String> PREPARATION = Map.of("CLUSTER_PREPARATION", "true");
+
     private static final String PROPERTY = "cluster.archives";
     private static final String UNPACK_PROGRAM = "io.paddock.store.UnpackLibraries";
     private static final Optional<Path> FOLDER =

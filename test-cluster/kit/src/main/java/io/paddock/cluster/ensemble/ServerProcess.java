@@ -51,7 +51,7 @@ public final class ServerProcess {
         this.files = files;
     }
 
-    /** Returns how many server processes this JVM has started. */
+    /** Returns how many server processes this JVM has started for tests. */
     public static long starts() {
         return STARTS.get();
     }
@@ -162,7 +162,8 @@ public final class ServerProcess {
             arguments.addAll(CoverageAgent.options(files.folder()));
         }
         arguments.addAll(jvmArguments);
-        startWithoutArchive(arguments);
+        startProcess(arguments, environment);
+        STARTS.incrementAndGet();
     }
 
     private boolean isEmbedded() {
@@ -182,15 +183,18 @@ public final class ServerProcess {
         });
     }
 
-    /** Does the same as {@link #startWith}, but without the class archive. */
+    /** Starts a process without the class archive, in order to record one. It counts for no test's budget. */
     void startWithoutArchive(List<String> jvmArguments) throws IOException {
+        startProcess(jvmArguments, ServerArchives.PREPARATION);
+    }
+
+    private void startProcess(List<String> jvmArguments, Map<String, String> variables) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                         command(jvmArguments, List.of(settings.kind().mainClass())))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()));
-        builder.environment().putAll(environment);
+        builder.environment().putAll(variables);
         launch(builder::start);
-        STARTS.incrementAndGet();
     }
 
     private void launch(Launch launch) throws IOException {

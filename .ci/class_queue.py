@@ -1,0 +1,210 @@
+#!/usr/bin/python3
+"""Runs Maven, and starts its test classes from one queue while a CPU is free.
+
+Usage: class_queue.py MAVEN ARGUMENT...
+
+Maven keeps many JVMs, each of which offers its next class: see QueueListener.
+The costs of each class, and the idle time, go to target/class-costs.tsv.
+"""
+
+import os
+import select
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+from collections import deque
+from dataclasses import dataclass
+from pathlib import Path
+
+import budget
+from jvm_starts import JvmStarts, process_fields
+
+CPUS = sorted(os.sched_getaffinity(0))
+TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
+# Classes that wait now may all work in the next moment.
+CLASSES_PER_CPU_MAX = 2
+# A further class starts if this share of a CPU was idle since the last start,
+# for so long.
+IDLE_SHARE_MIN = 0.3
+IDLE_SECONDS = 2.0
+POLL_SECONDS = 0.25
+TIMED_NICENESS = -10
+# utime, stime, cutime and cstime, among a process's fields.
+CPU_TIMES = slice(11, 15)
+
+
+@dataclass
+class Turn:
+    connection: socket.socket
+    pid: int
+    key: budget.Key
+    is_timed: bool
+    expected_seconds: float
+    began: float = 0
+    cpu_before: float = 0
+    jvms: int = 0
+
+
+def choose(waiting: list[Turn], running: list[Turn], cpus: int,
+           is_idle: bool, has_priority: bool) -> Turn | None:
+    """Timed classes go first, and one at a time. Then the longest class.
+
+    Without a higher priority, a timed class needs the machine for itself.
+    """
+    has_timed = any(turn.is_timed for turn in running)
+    turn = max(
+        (turn for turn in waiting if not (turn.is_timed and has_timed)),
+        key=lambda turn: (turn.is_timed, turn.expected_seconds), default=None)
+    if turn and running and not has_priority and (turn.is_timed or has_timed):
+        return None
+    places = cpus * CLASSES_PER_CPU_MAX if is_idle else cpus
+    return turn if len(running) < places else None
+
+
+def idle_seconds() -> float:
+    """Returns the time that our CPUs have been idle or waited for a disk."""
+    rows = map(str.split, Path("/proc/stat").read_text().splitlines())
+    names = {f"cpu{number}" for number in CPUS}
+    return sum(int(row[4]) + int(row[5])
+               for row in rows if row[0] in names) / TICKS_PER_SECOND
+
+
+def cpu_seconds(pid: int) -> float:
+    """Includes the children that have ended, but no daemons."""
+    return sum(map(int, process_fields(pid)[CPU_TIMES])) / TICKS_PER_SECOND
+
+
+def set_niceness(pid: int, niceness: int) -> None:
+    """On Linux each thread has its own, which its children inherit."""
+    for thread in os.listdir(f"/proc/{pid}/task"):
+        try:
+            os.setpriority(os.PRIO_PROCESS, int(thread), niceness)
+        except ProcessLookupError:
+            # The thread has ended.
+            pass
+
+
+class ClassQueue:
+    def __init__(self, listener: socket.socket) -> None:
+        self.listener = listener
+        self.expected = budget.read(budget.BUDGET)
+        self.costs: dict[budget.Key, budget.Cost] = {}
+        self.waiting: list[Turn] = []
+        self.running: list[Turn] = []
+        self.idle_samples: deque[tuple[float, float]] = deque()
+        self.niceness = os.getpriority(os.PRIO_PROCESS, 0)
+        self.has_priority = True
+        self.jvm_starts: list[JvmStarts] = []
+        try:
+            # It must see a short JVM before that ends.
+            os.setpriority(os.PRIO_PROCESS, 0, TIMED_NICENESS - 1)
+        except PermissionError:
+            self.has_priority = False
+            print("Timed classes run alone: only root can raise a priority.")
+        try:
+            self.jvm_starts.append(JvmStarts())
+        except OSError as error:
+            print(f"Only servers are counted, not all JVMs: {error}.")
+
+    def serve(self, command: list[str]) -> int:
+        idle_before = idle_seconds()
+        with subprocess.Popen(command, preexec_fn=lambda: os.setpriority(
+                os.PRIO_PROCESS, 0, self.niceness)) as maven:
+            try:
+                while maven.poll() is None:
+                    self.step()
+            finally:
+                maven.terminate()
+        self.costs[budget.RUN] = budget.Cost(
+            idle_seconds() - idle_before,
+            sum(cost.cpu_seconds for cost in self.costs.values()), 0,
+            sum(cost.jvms for cost in self.costs.values()))
+        budget.write(budget.MEASURED, self.costs)
+        return maven.returncode
+
+    def step(self) -> None:
+        sources: list[socket.socket | JvmStarts] = [
+            self.listener, *self.jvm_starts,
+            *(turn.connection for turn in self.running)]
+        ready = select.select(sources, [], [], POLL_SECONDS)[0]
+        for starts in self.jvm_starts:
+            for ancestors in starts.take() if starts in ready else []:
+                for turn in self.running:
+                    turn.jvms += turn.pid in ancestors
+        for turn in list(self.running):
+            if turn.connection in ready:
+                self.finish(turn)
+        if self.listener in ready:
+            self.accept()
+        while chosen := choose(self.waiting, self.running, len(CPUS),
+                               self.is_idle(), self.has_priority):
+            self.start(chosen)
+
+    def accept(self) -> None:
+        connection = self.listener.accept()[0]
+        with connection.makefile(encoding="utf-8") as lines:
+            request = lines.readline()
+        if not request:
+            connection.close()
+            return
+        pid, directory, name, kind = request.rstrip().split("\t")
+        key = (os.path.relpath(directory), name)
+        self.waiting.append(Turn(
+            connection, int(pid), key, kind == "timed",
+            self.expected.get(key, budget.UNLISTED).seconds))
+
+    def is_idle(self) -> bool:
+        now, idle = time.monotonic(), idle_seconds()
+        samples = self.idle_samples
+        samples.append((now, idle))
+        while len(samples) > 1 and now - samples[1][0] >= IDLE_SECONDS:
+            samples.popleft()
+        span = now - samples[0][0]
+        return (span >= IDLE_SECONDS
+                and idle - samples[0][1] >= span * IDLE_SHARE_MIN)
+
+    def start(self, turn: Turn) -> None:
+        self.waiting.remove(turn)
+        self.idle_samples.clear()
+        turn.began = time.monotonic()
+        try:
+            turn.cpu_before = cpu_seconds(turn.pid)
+            if turn.is_timed and self.has_priority:
+                set_niceness(turn.pid, TIMED_NICENESS)
+            turn.connection.sendall(b"!")
+            self.running.append(turn)
+        except OSError as error:
+            print(f"The JVM of {turn.key[1]} has ended: {error}", flush=True)
+            turn.connection.close()
+
+    def finish(self, turn: Turn) -> None:
+        self.running.remove(turn)
+        # A class with tests of two engines has two turns.
+        before = self.costs.get(turn.key, budget.Cost())
+        try:
+            self.costs[turn.key] = budget.Cost(
+                before.seconds + time.monotonic() - turn.began,
+                before.cpu_seconds + cpu_seconds(turn.pid) - turn.cpu_before,
+                0, before.jvms + turn.jvms)
+            if turn.is_timed and self.has_priority:
+                set_niceness(turn.pid, self.niceness)
+        except OSError as error:
+            print(f"The JVM of {turn.key[1]} has ended: {error}", flush=True)
+        turn.connection.close()
+
+
+def main() -> int:
+    os.chdir(Path(__file__).resolve().parents[1])
+    with tempfile.TemporaryDirectory() as directory:
+        with socket.socket(socket.AF_UNIX) as listener:
+            address = os.path.join(directory, "queue")
+            listener.bind(address)
+            listener.listen(socket.SOMAXCONN)
+            return ClassQueue(listener).serve(
+                [*sys.argv[1:], f"-Dtests.queue={address}"])
+
+
+if __name__ == "__main__":
+    sys.exit(main())

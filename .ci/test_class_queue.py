@@ -1,0 +1,34 @@
+"""Tests the order in which the queue starts classes."""
+
+import socket
+import unittest
+
+from class_queue import Turn, choose
+
+
+class ChoiceTest(unittest.TestCase):
+    def turn(self, seconds: int, is_timed: bool = False) -> Turn:
+        connection = self.enterContext(socket.socket(socket.AF_UNIX))
+        return Turn(connection, 1, ("module", "Test"), is_timed, seconds)
+
+    def test_the_longest_class_starts_first(self) -> None:
+        waiting = [self.turn(1), self.turn(9), self.turn(5)]
+        self.assertIs(choose(waiting, [], 2, False, True), waiting[1])
+
+    def test_a_further_class_needs_an_idle_cpu(self) -> None:
+        waiting, running = [self.turn(1)], [self.turn(2), self.turn(3)]
+        self.assertIsNone(choose(waiting, running, 2, False, True))
+        self.assertIs(choose(waiting, running, 2, True, True), waiting[0])
+        self.assertIsNone(choose(waiting, running * 2, 2, True, True))
+
+    def test_timed_classes_go_first_and_one_at_a_time(self) -> None:
+        waiting = [self.turn(9), self.turn(1, True)]
+        self.assertIs(choose(waiting, [], 2, True, True), waiting[1])
+        running = [self.turn(2, True)]
+        self.assertIs(choose(waiting, running, 2, True, True), waiting[0])
+
+    def test_a_timed_class_without_priority_runs_alone(self) -> None:
+        timed, other = self.turn(1, True), self.turn(9)
+        self.assertIsNone(choose([timed, other], [other], 2, True, False))
+        self.assertIs(choose([timed, other], [], 2, True, False), timed)
+        self.assertIsNone(choose([other], [timed], 2, True, False))
