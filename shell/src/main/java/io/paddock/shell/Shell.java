@@ -66,8 +66,28 @@ public final class Shell {
                         + trace.toString().stripTrailing());
     }
 
-    private static ShellEnvironment.Person atConsole(Console console) {
-        return question -> isYes(console.readLine("%s [y/N] ", TerminalText.of(question)));
+    private ShellEnvironment.Person askingAt(Console console) {
+        return question -> {
+            ignoreWaitingLines();
+            return isYes(console.readLine("%s [y/N] ", TerminalText.of(question)));
+        };
+    }
+
+    /** Lines that were pasted after this program's command line must not answer its question. */
+    private void ignoreWaitingLines() {
+        try {
+            int lineCount = 0;
+            while (input.available() > 0) {
+                lineCount += input.read() == '\n' ? 1 : 0;
+            }
+            if (lineCount > 0) {
+                output(OutputFormat.TEXT)
+                        .remark("Ignored " + lineCount + (lineCount == 1 ? " line" : " lines")
+                                + " that came before the question");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Directs questions to this person instead of the console. */
@@ -138,7 +158,7 @@ public final class Shell {
 
     private ExitStatus interactive(ShellOptions options, Terminal terminal) {
         Output output = output(options.format());
-        InteractiveLoop loop = new InteractiveLoop(terminal, output, environment);
+        InteractiveLoop loop = new InteractiveLoop(terminal, input, output, environment);
         output.atTerminal();
         return inSession(
                 options, output, new ShellEnvironment(environment, loop::readData, loop::isConfirmed), loop::run);
@@ -160,7 +180,7 @@ public final class Shell {
 
     private ShellEnvironment atConsole(ShellEnvironment.Input standardInput) {
         ShellEnvironment.Person person =
-                asked.or(() -> console().map(Shell::atConsole)).orElse(ShellEnvironment.Person.NOBODY);
+                asked.or(() -> console().map(this::askingAt)).orElse(ShellEnvironment.Person.NOBODY);
         return new ShellEnvironment(environment, standardInput, person);
     }
 

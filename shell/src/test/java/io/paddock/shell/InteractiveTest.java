@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
@@ -47,6 +48,68 @@ class InteractiveTest {
 
             assertThat(session.awaitEnd()).isZero();
         }
+    }
+
+    /** One shell for all cases, because each costs a JVM. {@code EnteredLinesTest} has the ways to split a text. */
+    @Test
+    void pastedLinesAreSeparateCommands(ServerUnderTest.Server server) throws Exception {
+        create(server, "/old", "/app", "/app/kept");
+        try (TerminalSession session = start()) {
+            session.type("rm " + pasted("-rf /old\rls /app\r") + "\r");
+            assertThat(session.awaitOutput("(CONNECTED) ")).contains("[kept]");
+
+            session.type(pasted("set /app 'a\r\nb'\r\n\r\n# it's\r\nget\t/app") + "\r");
+            session.awaitOutput("\na\r\nb\r\n");
+            session.awaitOutput("(CONNECTED) 4] ");
+
+            aFailureOrCtrlCStopsThePaste(session);
+            aPasteAnswersNoQuestion(session);
+
+            session.type(pasted("txn -\rcreate /one\rcreate /two") + "\r");
+            session.awaitOutput("Ctrl-D on an empty line");
+            session.awaitOutput("> ");
+            session.type(CTRL_D);
+            session.awaitOutput("Created /one\r\nCreated /two");
+            session.awaitOutput("(CONNECTED) ");
+
+            session.type(pasted("ls /\raddauth digest ann:secret\rls /app\rquit\rrm -rf /app") + "\r");
+            session.awaitOutput("[app, one, two]");
+            session.awaitOutput("[kept]");
+            session.awaitOutput("Not run:\r\n  rm -rf /app");
+            assertThat(session.awaitEnd()).isZero();
+        }
+        assertThat(Files.readString(history)).contains("/old").doesNotContain("secret");
+    }
+
+    private static void aFailureOrCtrlCStopsThePaste(TerminalSession session) throws IOException {
+        String lines = "get /missing\raddauth digest ann:secret\rrm -rf /app";
+        // The second terminal does not mark what is pasted.
+        for (String keys : List.of(pasted(lines), lines)) {
+            session.type(keys + "\r");
+            session.awaitOutput("Node does not exist: /missing");
+            session.awaitOutput("Not run:\r\n  addauth ...\r\n  rm -rf /app");
+            session.awaitOutput("(CONNECTED) ");
+        }
+        session.type(pasted("wait-for /later\rrm -rf /app") + "\r");
+        session.awaitOutput("Waiting for /later");
+        session.type(CTRL_C);
+        session.awaitOutput("Not run:\r\n  rm -rf /app");
+        session.awaitOutput("(CONNECTED) ");
+    }
+
+    private void aPasteAnswersNoQuestion(TerminalSession session) throws IOException {
+        String apply = "apply " + Files.writeString(folder.resolve("c.yaml"), "a: 1\n") + " --root /new --no-backup";
+        for (String keys : List.of(pasted(apply + "\ry") + "\r", apply + "\ry\r", apply + "\r" + pasted("y") + "\r")) {
+            session.type(keys);
+            session.awaitOutput("Apply these changes? [y/N] ");
+            session.type(pasted("yes\rls /") + "\r");
+            session.awaitOutput("Cancelled; nothing was changed");
+            session.awaitOutput("(CONNECTED) ");
+        }
+    }
+
+    private static String pasted(String text) {
+        return "\u001b[200~" + text + "\u001b[201~";
     }
 
     @Test
@@ -215,6 +278,7 @@ class InteractiveTest {
         Path source = Files.writeString(folder.resolve("c.yaml"), "a: 1\n");
         try (TerminalSession session =
                 TerminalSession.start(environment(), "apply", source.toString(), "--root", "/app", "--no-backup")) {
+            session.type("no, the next line of a paste\r");
             session.awaitOutput("Apply these changes? [y/N] ");
             session.type("y\r");
             session.awaitOutput("Applied 2 changes");

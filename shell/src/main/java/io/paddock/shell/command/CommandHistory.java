@@ -17,12 +17,23 @@ public final class CommandHistory {
 
     /** Appends a line. */
     public void add(String line) {
-        lines.add(isSecret(line) ? line.strip().split("\\s+", 2)[0] + " ..." : line);
+        lines.add(withoutSecret(line));
     }
 
-    /** Returns whether a line contains a secret and must not be stored. */
-    public static boolean isSecret(String line) {
-        return CommandLineText.name(line).toLowerCase(Locale.ROOT).startsWith("addauth");
+    /** Returns the text, or only the name of the command with a secret. */
+    public static String withoutSecret(String text) {
+        return text.lines()
+                .filter(CommandHistory::isSecret)
+                .findFirst()
+                .map(line -> line.strip().split("\\s+", 2)[0] + " ...")
+                .orElse(text);
+    }
+
+    /** Returns whether any line of a text contains a secret, so that the text must not be stored. */
+    public static boolean isSecret(String text) {
+        return text.lines()
+                .anyMatch(line ->
+                        CommandLineText.name(line).toLowerCase(Locale.ROOT).startsWith("addauth"));
     }
 
     /** Returns the number of lines, which is the number of the next one. */

@@ -15,7 +15,7 @@ import java.util.List;
  *       a word that is never closed is an apostrophe, {@code get /it's}.
  * </ul>
  *
- * <p>A quote ends on its own line.
+ * <p>A line break never separates words. In a script, a quote ends on its own line; {@link EnteredLines} allows more.
  */
 public final class CommandLineText {
     private CommandLineText() {}
@@ -24,7 +24,7 @@ public final class CommandLineText {
     public static List<String> words(String line) {
         WordReader reader = new WordReader(line, WordReader.Ends.AT_BLANKS);
         List<String> words = new ArrayList<>();
-        while (reader.skipBlanks()) {
+        while (words.isEmpty() ? reader.skipBlanks() : reader.skipSeparator()) {
             if (words.isEmpty() && reader.isAt('#')) {
                 return List.of();
             }
