@@ -117,7 +117,10 @@ unpack_libraries() {
 archive_classes() {
   local archive=$PADDOCK_TARGET/server.jsa cache=$PADDOCK_TARGET/server.aot work plan
   # This server runs next to others, so it takes no ports, files or large heap. The real start reports an invalid variable.
-  plan=$(PADDOCK_NEXT_TO_ZOOKEEPER=yes JMXDISABLE=true SERVER_JVMFLAGS='' JVMFLAGS='' launcher jvm 2>/dev/null) || return 0
+  plan=$(
+    unset "${!KAFKA_@}" EXTRA_ARGS
+    PADDOCK_NEXT_TO_ZOOKEEPER=yes JMXDISABLE=true SERVER_JVMFLAGS='' JVMFLAGS='' launcher jvm 2>/dev/null
+  ) || return 0
   eval "$plan"
   work=$(mktemp -d) || return 0
   # Java writes no archive while it uses another one.

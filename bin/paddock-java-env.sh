@@ -83,4 +83,6 @@ fi
 # The services of Debian and of Puppet's module pass this variable to the server.
 if [ "${JAVA_OPTS:-}" != "$paddock_java_opts" ]; then SERVER_JVMFLAGS="${JAVA_OPTS:-} ${SERVER_JVMFLAGS:-}"; fi
 if [ "${JAVA_HOME:-}" != "$paddock_java_home" ]; then replace_old_java "$paddock_java_home"; fi
+# The launcher and the tools take the server's settings from these, which the files need not export.
+export "${!KAFKA_@}" EXTRA_ARGS
 if [ -n "${PADDOCK_LOG_LEVEL:-}" ]; then export PADDOCK_LOG_LEVEL; fi

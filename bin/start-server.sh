@@ -12,7 +12,8 @@
 #   if it may write to the folder of the installation.
 # PADDOCK_HEAP (1g) is the maximum heap. SERVER_JVMFLAGS are more JVM options, such as -Dzookeeper.*; they override
 # those in conf/jvm.options, or in conf/jvm-small.options with fewer than 4 processors. java.env and zookeeper-env.sh next to
-# CONFIG or in ZOOCFGDIR may set these variables, and those of ZooKeeper.
+# CONFIG or in ZOOCFGDIR may set these variables, and those of ZooKeeper. Of KAFKA_OPTS and Kafka's other variables, only
+# settings and security properties count.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
 . "$PADDOCK_ROOT/bin/paddock-build.sh"

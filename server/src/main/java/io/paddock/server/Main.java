@@ -152,6 +152,7 @@ public final class Main {
                         "until the next restart, leaving the memory and files of these options to ZooKeeper: {}",
                         options));
         Launcher.environmentFiles().ifPresent(files -> log.info("the environment comes from {}", files));
+        Launcher.unusedOptionsWarning().ifPresent(log::warn);
         Launcher.ignoredOptions()
                 .ifPresent(options -> log.warn(
                         "ignoring options that would prevent the start with Java {}: {}",

@@ -4,6 +4,7 @@ import io.paddock.server.config.ConfigException;
 import io.paddock.server.process.JavaCommand;
 import io.paddock.server.process.MemoryGroup;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,16 +17,16 @@ record ContainerJvm(Environment environment, Host host, List<String> warnings) {
 
     private static final long HEAP_MB_MIN = 64;
 
-    /** Confluent's image passes options in Kafka's variables. */
+    /** Confluent's image passes options in Kafka's variables. In a container, all of them are for this server. */
     void addKafkaOptions() {
-        environment.addServerOptions(String.join(
-                " ",
-                environment.words(
-                        "KAFKA_HEAP_OPTS",
-                        "KAFKA_JVM_PERFORMANCE_OPTS",
-                        "KAFKA_JMX_OPTS",
-                        "KAFKA_OPTS",
-                        "EXTRA_ARGS")));
+        List<String> options = new ArrayList<>();
+        for (String name : List.of(
+                "KAFKA_HEAP_OPTS", "KAFKA_JVM_PERFORMANCE_OPTS", "KAFKA_JMX_OPTS", "KAFKA_OPTS", "EXTRA_ARGS")) {
+            options.addAll(environment.words(name));
+            // The start scripts would add its settings again.
+            environment.set(name, "");
+        }
+        environment.addServerOptions(String.join(" ", options));
         if (environment.has("KAFKA_JMX_PORT", "JMX_PORT")) {
             environment.set("JMXPORT", environment.get("JMXPORT", "KAFKA_JMX_PORT", "JMX_PORT"));
             environment.set("JMXHOSTNAME", environment.get("JMXHOSTNAME", "KAFKA_JMX_HOSTNAME"));

@@ -65,6 +65,7 @@ final class ContainerPlanner {
         variables.readSecretFiles(host);
         Map<String, String> forHooks = environment.changes();
         ContainerJvm jvm = new ContainerJvm(environment, host, warnings);
+        new KafkaOptions(environment).requireProtections();
         jvm.addKafkaOptions();
         DirectoryChoice choice = chooseDirectories();
         Path dataDir = choice.data();

@@ -77,22 +77,29 @@ final class Environment {
                 .toList();
     }
 
+    /** Returns the JVM options that the operator has given to the server. */
+    List<String> serverOptions() {
+        List<String> fromKafka = new KafkaOptions(this).adopted();
+        return Stream.concat(fromKafka.stream(), words("SERVER_JVMFLAGS", "JVMFLAGS").stream())
+                .toList();
+    }
+
     /** Returns the system properties that the server gets. */
     Map<String, String> systemProperties() {
         // A mistyped word would pass for the main class, and hide the options after it.
-        List<String> options = words("SERVER_JVMFLAGS", "JVMFLAGS").stream()
+        List<String> options = serverOptions().stream()
                 .filter(word -> word.startsWith("-D") || JavaCommand.namesFile(word))
                 .toList();
-        return JavaCommand.parse(options, values, this::optionsIn).properties();
+        return JavaCommand.parse(options, values, this::textOf).properties();
     }
 
     /** Replaces each file of options by its content. */
     List<String> expand(List<String> options) {
-        return JavaCommand.expand(options, this::optionsIn);
+        return JavaCommand.expand(options, this::textOf);
     }
 
-    /** Java reports a file that it cannot read. The scripts that stop or query a server must work without it. */
-    private String optionsIn(String file) {
+    /** Returns nothing for an unreadable file, which Java reports. Scripts must stop or query a server without it. */
+    String textOf(String file) {
         try {
             return host.read(host.workingDirectory().resolve(file)).orElse("");
         } catch (ConfigException unreadable) {

@@ -145,10 +145,11 @@ final class JvmPlanner {
         return words.stream().anyMatch(STAYS_IN_FILE) ? List.of() : words;
     }
 
-    private List<String> givenOptions() throws InvalidVariableException {
+    private List<String> givenOptions() throws ConfigException, InvalidVariableException {
         require("PADDOCK_LOG_LEVEL", LOG_LEVELS, "error, warn, info, debug or trace");
         require("JMXLOCALONLY", "(?i)true|false", "true or false");
-        List<String> words = environment.words("SERVER_JVMFLAGS", "JVMFLAGS");
+        new KafkaOptions(environment).requireEffect();
+        List<String> words = environment.serverOptions();
         List<String> options = jmxOptions(words);
         for (String word : words) {
             // An agent that is named in two variables would open its port twice.
@@ -283,10 +284,15 @@ final class JvmPlanner {
         if (environment.has("PADDOCK_IGNORED_JAVA")) {
             ignored.add(0, "JAVA_HOME=" + environment.get("PADDOCK_IGNORED_JAVA"));
         }
+        KafkaOptions kafka = new KafkaOptions(environment);
+        List<String> sources =
+                new ArrayList<>(environment.get("PADDOCK_FILES_READ").lines().toList());
+        sources.addAll(kafka.sources());
         List<String> reports = Stream.of(
                         Map.entry("postponed", String.join(" ", postponed)),
                         Map.entry("withheld", String.join(" ", withheld)),
-                        Map.entry("files", environment.get("PADDOCK_FILES_READ").replace("\n", ", ")),
+                        Map.entry("files", String.join(", ", sources)),
+                        Map.entry("unused", String.join(" ", kafka.unused())),
                         Map.entry("ignored", String.join(" ", ignored)))
                 .filter(report -> !report.getValue().isEmpty())
                 .map(report -> "-D" + Launcher.PREFIX + report.getKey() + "=" + report.getValue())

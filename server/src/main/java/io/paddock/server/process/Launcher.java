@@ -39,7 +39,7 @@ public final class Launcher {
         return property("withheld");
     }
 
-    /** Returns the files such as {@code java.env} that the script has read. */
+    /** Returns the files such as {@code java.env} that the script has read, and Kafka's variables that it has used. */
     public static Optional<String> environmentFiles() {
         return property("files");
     }
@@ -47,6 +47,14 @@ public final class Launcher {
     /** Returns the options for Java that the script has left out, because they would prevent the start. */
     public static Optional<String> ignoredOptions() {
         return property("ignored");
+    }
+
+    /** Returns a warning of the options in Kafka's variables that the script has left out. */
+    public static Optional<String> unusedOptionsWarning() {
+        return property("unused")
+                .map(options ->
+                        "ignoring options in Kafka's variables; move those that this server needs to SERVER_JVMFLAGS: "
+                                + options);
     }
 
     private static Optional<String> property(String name) {

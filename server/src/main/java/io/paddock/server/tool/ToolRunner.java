@@ -39,7 +39,8 @@ record ToolRunner(String failurePrefix) {
     /** For a tool that the script starts without the server's files of options, which may name its heap and ports. */
     static void adoptServerSettings() {
         LaunchMain.serverProperties().forEach((name, value) -> {
-            if (name.matches("(zookeeper|paddock|jute|znode|readonlymode|java\\.security|javax)\\..*")) {
+            if (name.matches(
+                    "(zookeeper|paddock|jute|znode|readonlymode|java\\.security|javax|jdk\\.tls|(com\\.)?sun\\.security|com\\.sun\\.net\\.ssl)\\..*")) {
                 System.setProperty(name, value);
             }
         });

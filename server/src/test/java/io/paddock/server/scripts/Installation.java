@@ -4,26 +4,32 @@ import io.paddock.cluster.ensemble.ClassLocation;
 import io.paddock.quorum.Vote;
 import io.paddock.raft.DurableFiles;
 import io.paddock.textfile.TextFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
- * A copy of the scripts with built jars next to them, in which a stand-in takes the server's place: it reads the
+ * A copy of the scripts with built jars next to them, in which a stand-in usually takes the server's place: it reads the
  * configuration, reports like the real server and opens no port. {@code paddock.clusterName} selects its behaviour.
  */
 final class Installation implements AutoCloseable {
     private static final int SECONDS_MAX = 60;
+    private static final String JAR = "paddock-server-0.jar";
     private static final String FLAGS = "-XX:TieredStopAtLevel=1 -Dzookeeper.maxCnxns=7\n-Dzookeeper.second=line\n";
 
     private static final String STAND_IN = """
@@ -85,13 +91,37 @@ final class Installation implements AutoCloseable {
     /** The output and errors of a script, and its exit status. */
     record Outcome(int status, String text) {}
 
-    Installation(Path workingDirectory) throws IOException {
+    /** Uses the jars that {@link #buildStandIn} or {@link #buildServer} has written, which tests can share. */
+    Installation(Path workingDirectory, Path jars) throws IOException {
         this.workingDirectory = workingDirectory;
         this.root = workingDirectory.resolve("installed in a place with blanks");
         copy(Path.of("..", "bin"), root.resolve("bin"));
         copy(Path.of("..", "conf"), root.resolve("conf"));
-        Files.createDirectories(root.resolve("server/target/lib"));
-        writeJar(root.resolve("server/target/paddock-server-0.jar"));
+        Path target = root.resolve("server/target");
+        copy(jars.resolve("lib"), target.resolve("lib"));
+        Files.copy(jars.resolve(JAR), target.resolve(JAR));
+        // An empty archive of classes stands for a failed attempt, which saves the three JVMs of another one.
+        Files.copy(Path.of(System.getProperty("java.home"), "release"), target.resolve("server.jvm"));
+        Files.setLastModifiedTime(
+                Files.createFile(target.resolve("server.jsa")),
+                FileTime.from(Instant.now().plusSeconds(1)));
+    }
+
+    /** Writes a jar that refers to the real server on the class path of this test. */
+    static void buildServer(Path jars) throws IOException {
+        Files.createDirectories(jars.resolve("lib"));
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes()
+                .put(
+                        Attributes.Name.CLASS_PATH,
+                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                                .filter(entry -> !entry.isEmpty() && !entry.endsWith("test-classes"))
+                                .map(entry -> Path.of(entry).toUri().toString())
+                                .collect(Collectors.joining(" ")));
+        try (OutputStream file = Files.newOutputStream(jars.resolve(JAR))) {
+            new JarOutputStream(file, manifest).close();
+        }
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -104,10 +134,12 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    private void writeJar(Path jar) throws IOException {
+    static void buildStandIn(Path jars) throws IOException {
+        Path jar = jars.resolve(JAR);
+        Files.createDirectories(jars.resolve("lib"));
         Path built = Path.of("target", "classes");
-        Path source = Files.writeString(workingDirectory.resolve("Main.java"), STAND_IN);
-        Path classes = Files.createDirectories(workingDirectory.resolve("classes"));
+        Path source = Files.writeString(jars.resolve("Main.java"), STAND_IN);
+        Path classes = Files.createDirectories(jars.resolve("classes"));
         int status = ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-cp", built.toString(), "-d", classes.toString(), source.toString());
         if (status != 0) {
@@ -174,6 +206,7 @@ final class Installation implements AutoCloseable {
                 .directory(workingDirectory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
+        builder.environment().keySet().removeIf(name -> name.startsWith("KAFKA_"));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("PADDOCK_HEAP", "64m");
         builder.environment().put("SERVER_JVMFLAGS", flags);

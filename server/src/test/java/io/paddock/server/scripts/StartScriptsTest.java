@@ -13,6 +13,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,14 +29,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class StartScriptsTest {
     @TempDir
+    private static Path jars;
+
+    @TempDir
     private Path folder;
 
     private Installation installation;
     private Path config;
 
+    @BeforeAll
+    static void build() throws IOException {
+        Installation.buildStandIn(jars);
+    }
+
     @BeforeEach
     void install() throws IOException {
-        installation = new Installation(folder);
+        installation = new Installation(folder, jars);
         config = folder.resolve("zoo.cfg");
         writeConfig("clientPort=2181\n");
     }
@@ -111,6 +120,8 @@ class StartScriptsTest {
 
     @Test
     void theServerStartsThroughALinkFromAnotherDirectory() throws Exception {
+        // The stand-in lacks the programs that prepare a faster start, which must not prevent this one.
+        Files.delete(installation.script("../server/target/server.jsa"));
         Path link = Files.createSymbolicLink(folder.resolve("start"), installation.script("start-server.sh"));
 
         Installation.Outcome started = installation.runProgram(link, "--daemon", config.toString());

@@ -35,7 +35,8 @@ class ZooKeeperEnvironmentTest {
 
     @BeforeAll
     static void install() throws IOException {
-        installation = new Installation(shared);
+        Installation.buildStandIn(shared.resolve("jars"));
+        installation = new Installation(shared, shared.resolve("jars"));
     }
 
     @AfterAll
@@ -78,6 +79,17 @@ class ZooKeeperEnvironmentTest {
                 .contains(
                         "=flag, -Dfirst, -Dsecond, -Dpaddock.launcher.shell",
                         "[-Xmx1000m, -Xms64m, -Dsun.net.inetaddr.ttl=1, ");
+    }
+
+    @Test
+    void anEnvironmentFileNeedNotExportKafkasVariables() throws Exception {
+        write(
+                "java.env",
+                "KAFKA_OPTS=-Dzookeeper.maxClientCnxns=9; EXTRA_ARGS='-name zookeeper -Djute.maxbuffer=4096'");
+
+        Installation.Outcome started = run("zkServer.sh", "start-foreground", config.toString());
+
+        assertThat(started.text()).containsOnlyOnce("-Dzookeeper.maxClientCnxns=9, -Djute.maxbuffer=4096, ");
     }
 
     @Test

@@ -71,6 +71,7 @@ public final class MigrationCheck {
     public List<Finding> run(List<Notice> notices, Set<String> schemes) throws IOException {
         Launcher.environmentFiles().ifPresent(files -> add(Level.OK, "the environment comes from " + files));
         Launcher.ignoredOptions().ifPresent(options -> add(Level.CHANGES, "this Java cannot use " + options));
+        Launcher.unusedOptionsWarning().ifPresent(warning -> add(Level.CHANGES, warning));
         Launcher.postponedOptions()
                 .ifPresent(options -> add(
                         Level.CHANGES,

@@ -1,0 +1,122 @@
+package io.paddock.server.launch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.server.config.ConfigException;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class KafkaOptionsTest {
+    private static final String REQUIRED = "-Dzookeeper.sessionRequireClientSASLAuth=true";
+    private static final String JAAS = "-Djava.security.auth.login.config=";
+
+    private final InMemoryHost host = new InMemoryHost()
+            .file("/server.conf", "Server { M required; };\nClient { M required; };")
+            .file("/copy.conf", "Server { M required; };\nClient { M required; };")
+            .file("/broker.conf", "KafkaServer { M required; };\nKafkaClient{ M required; };\nClient { M required; };")
+            .file("/options", REQUIRED);
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "KAFKA_OPTS",
+                "EXTRA_ARGS",
+                "KAFKA_HEAP_OPTS",
+                "KAFKA_JVM_PERFORMANCE_OPTS",
+                "KAFKA_GC_LOG_OPTS",
+                "KAFKA_JMX_OPTS",
+                "KAFKA_LOG4J_OPTS"
+            })
+    void eachVariableCanRequireAuthenticationOfServersContainersAndTools(String name) throws Exception {
+        host.with(name + "=" + REQUIRED + "~" + JAAS + "/server.conf");
+
+        assertThat(host.jvmPlan().given()).containsExactly(REQUIRED, JAAS + "/server.conf");
+        assertThat(host.jvmPlan().reports()).containsExactly("-Dpaddock.launcher.files=" + name);
+        assertThat(host.containerPlan().assignments().toString().lines().filter(line -> line.startsWith("JVM_GIVEN=")))
+                .singleElement()
+                .asString()
+                .containsOnlyOnce(REQUIRED);
+        assertThat(new Environment(Map.of(name, REQUIRED), host).systemProperties())
+                .containsEntry("zookeeper.sessionRequireClientSASLAuth", "true");
+        assertThat(host.with("/data/takeover").jvmPlan().given()).contains(REQUIRED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "KAFKA_OPTS=-javaagent:exporter.jar=7071~-Dzookeeper.sasl.client=false",
+                "KAFKA_OPTS=" + JAAS + "/broker.conf",
+                "KAFKA_HEAP_OPTS=-Xms6g~-Xmx6g EXTRA_ARGS=-name~kafkaServer~-loggc",
+                "KAFKA_JMX_OPTS=-Dcom.sun.management.jmxremote.port=9999~-Dcom.sun.management.jmxremote.ssl=true JMX_PORT=9999",
+                "KAFKA_LOG4J_OPTS=-Dlog4j2.configurationFile=broker.yaml"
+            })
+    void theVariablesOfABrokerChangeNothing(String variables) throws Exception {
+        JvmPlan without = host.with("SERVER_JVMFLAGS=" + JAAS + "/server.conf").jvmPlan();
+
+        assertThat(host.with(variables).jvmPlan()).isEqualTo(without);
+    }
+
+    @Test
+    void aMissingJaasFileCountsOnlyNextToASetting() throws Exception {
+        JvmPlan alone = host.with("KAFKA_OPTS=" + JAAS + "client.conf").jvmPlan();
+        JvmPlan withSetting = host.with("EXTRA_ARGS=" + REQUIRED).jvmPlan();
+
+        assertThat(alone.given()).isEmpty();
+        assertThat(alone.reports()).containsExactly("-Dpaddock.launcher.unused=-Djava.security.auth.login.config");
+        assertThat(withSetting.given()).containsExactly(JAAS + "client.conf", REQUIRED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-Djute.maxbuffer=4096",
+                "-Djavax.net.ssl.trustStore=ca.jks",
+                "-Djava.security.krb5.conf=k",
+                "-Dcom.sun.management.jmxremote.authenticate=true"
+            })
+    void otherRestrictionsOverrideTheDefaults(String option) throws Exception {
+        assertThat(host.with("JMXPORT=9010 KAFKA_OPTS=" + option).jvmPlan().given())
+                .endsWith(option);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                REQUIRED
+                        + " JVMFLAGS=-Dzookeeper.sessionRequireClientSASLAuth=false | KAFKA_OPTS and JVMFLAGS set -Dzookeeper.session",
+                JAAS + "/server.conf SERVER_JVMFLAGS=" + JAAS
+                        + "/broker.conf | KAFKA_OPTS and SERVER_JVMFLAGS set -Djava.security",
+                "@/options | KAFKA_OPTS names the file of options @/options",
+                "@/missing | KAFKA_OPTS names the file of options @/missing",
+                "-Xmx1g" + REQUIRED + " | KAFKA_OPTS has a property that Java would not read",
+                "Dzookeeper.skipACL=no | KAFKA_OPTS has a property that Java would not read",
+                "-Da=b~\"" + REQUIRED + "\" | KAFKA_OPTS has a property that Java would not read"
+            })
+    void aRestrictionThatWouldNotHoldStopsTheStart(String variables, String message) {
+        host.with("KAFKA_OPTS=" + variables);
+
+        assertThatThrownBy(host::jvmPlan).isInstanceOf(ConfigException.class).hasMessageStartingWith(message);
+    }
+
+    @Test
+    void optionsThatWereCopiedToTheServersVariableDoNotConflict() throws Exception {
+        host.with("KAFKA_OPTS=@/options~" + JAAS + "/server.conf SERVER_JVMFLAGS=@/options~" + JAAS + "/copy.conf");
+
+        assertThat(host.jvmPlan().given()).endsWith("@/options", JAAS + "/copy.conf");
+    }
+
+    @Test
+    void aContainersOwnVariableOverridesAllButAProtection() throws Exception {
+        host.with("KAFKA_OPTS=-Djute.maxbuffer=4096~" + REQUIRED + " JVMFLAGS=-Djute.maxbuffer=8192");
+        String plan = host.containerPlan().assignments().toString();
+        host.with("JVMFLAGS=-Dzookeeper.sessionRequireClientSASLAuth=false");
+
+        assertThat(plan).contains("unset 'KAFKA_OPTS'");
+        assertThatThrownBy(host::containerPlan).hasMessageStartingWith("KAFKA_OPTS and JVMFLAGS set");
+    }
+}
