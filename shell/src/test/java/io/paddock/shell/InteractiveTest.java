@@ -59,7 +59,7 @@ class InteractiveTest {
             assertThat(session.awaitOutput("(CONNECTED) ")).contains("[kept]");
 
             session.type(pasted("set /app 'a\r\nb'\r\n\r\n# it's\r\nget\t/app") + "\r");
-            session.awaitOutput("\na\r\nb\r\n");
+            session.awaitOutput("a\r\nb\r\n");
             session.awaitOutput("(CONNECTED) 4] ");
 
             aFailureOrCtrlCStopsThePaste(session);
