@@ -44,7 +44,7 @@ final class InteractiveLoop {
     private final InputStream keyboard;
     private final HistoryFile historyFile;
 
-    /** What is left of the text that was entered last. */
+    /** The rest of the text that was entered last. */
     private EnteredLines entered = new EnteredLines("");
 
     InteractiveLoop(Terminal terminal, InputStream keyboard, Output output, Map<String, String> environment) {

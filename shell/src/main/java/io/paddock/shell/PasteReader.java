@@ -19,7 +19,7 @@ final class PasteReader extends LineReaderImpl {
 
     private final InputStream keyboard;
 
-    /** The terminal reads from {@code keyboard}, which can tell without a delay whether input is waiting. */
+    /** The terminal reads from {@code keyboard}, which reports without a delay whether input is waiting. */
     PasteReader(Terminal terminal, InputStream keyboard) {
         super(terminal, "paddock", new HashMap<>());
         this.keyboard = keyboard;
