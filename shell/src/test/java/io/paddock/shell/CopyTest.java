@@ -216,7 +216,10 @@ class CopyTest {
     void aSourceFurtherUpDoesNotPruneASubtreeWhoseRecordIsOutside() throws IOException {
         ann(0, "apply " + source(SECRET.formatted("$subtreeAcl")) + " --root /configs --record /records/solr" + YES);
 
-        assertThat(ann(0, "create /stray; apply " + source("a: 1") + " --source top --prune --adopt" + YES + "; ls /"))
+        assertThat(ann(
+                        0,
+                        "create /stray; apply " + source("a: 1") + " --root / --source top --prune --adopt" + YES
+                                + "; ls /"))
                 .contains("/configs stays", "[.provisioned, a, configs, records]");
         assertThat(ann(1, "export --open /")).contains("/configs/db/password is a secret");
     }

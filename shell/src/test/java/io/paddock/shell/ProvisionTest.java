@@ -25,6 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Configuration from files: plan, apply, export, rollback, mirror, against a real server. */
 @OnAServer
 class ProvisionTest {
+    /** As release 0.4.0 writes it. */
+    private static final String EARLIER_RECORD =
+            "{\"source\":\"c.yaml\",\"revision\":\"1\",\"time\":\"2026-01-01T00:00:00Z\",\"by\":\"ann@ci\"}";
+
     private Transcript transcript = new Transcript();
     private String servers = "";
     private ShellEnvironment.Person person = ShellEnvironment.Person.NOBODY;
@@ -128,6 +132,119 @@ class ProvisionTest {
         run("-c", "ls /app; ls /app/other; ls /app/kept");
         other.close();
         assertThat(data()).containsExactly("[.provisioned, a, kept, mine, other]", "[.provisioned, b]", "[x]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--root /", "--root .", "--root /app", "--root /app --record /record"})
+    void znodesThatWereThereBeforeTheSourceArePrunedOnlyAfterAdopt(String options) {
+        String root = options.contains("/app") ? "/app" : "/";
+        String kafka = options.contains("/app") ? "/app/kafka" : "/kafka";
+        run("create", "-p", kafka + "/topics");
+        assertThat(applyText("kafka: {quota: 1}\na: 1", options)).isEqualTo(ExitStatus.DONE);
+
+        assertThat(applyText("kafka: {quota: 1}\na: 1", options + " --prune")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(applyText("a: 1", options + " --prune --dry-run")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(transcript.text()).contains("--prune would remove 1 znodes such as " + kafka + "/topics");
+        assertThat(applyText("b: 1", options + " --prune --protect " + kafka)).isEqualTo(ExitStatus.DONE);
+        assertThat(run("stat", kafka + "/topics")).isEqualTo(ExitStatus.DONE);
+
+        String named = root.equals("/") ? "--root /" : options;
+        assertThat(applyText("b: 1", named + " --adopt")).isEqualTo(ExitStatus.DONE);
+        assertThat(applyText("b: 1", named + " --prune")).isEqualTo(ExitStatus.DONE);
+        assertThat(run("stat", kafka)).isEqualTo(ExitStatus.REFUSED);
+    }
+
+    @Test
+    void anApplyWithoutARootDoesNotOwnWhatOthersCreateLater() {
+        applyText("a: 1\nkafka: 1", "");
+        assertThat(applyText("a: 1", "--prune")).isEqualTo(ExitStatus.DONE);
+        run("create", "/kafka");
+
+        for (String options : List.of("--prune", "--prune --adopt", "--prune --root /", "--prune --root . --adopt")) {
+            assertThat(applyText("a: 1", options)).as(options).isEqualTo(ExitStatus.REFUSED);
+        }
+        assertThat(apply(file("kafka.yaml", "b: 1"), "--root", "/kafka")).isEqualTo(ExitStatus.DONE);
+        assertThat(apply(file("other.yaml", "b: 1"), "--root", "/a")).isEqualTo(ExitStatus.REFUSED);
+    }
+
+    @Test
+    void aSourceThatOwnsTheWholeTreePrunesItOnlyWithItsRoot() {
+        applyText("a: 1", "--root /");
+        run("create", "/kafka");
+
+        assertThat(applyText("a: 1", "--prune")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(applyText("a: 1", "--prune --root /")).isEqualTo(ExitStatus.DONE);
+    }
+
+    @Test
+    void aRecordOfAnEarlierReleaseAtTheTopOwnsNothingOlderThanItself() {
+        run("-c", "create /older; txn 'create /a; create /.provisioned'; create /newer; create -p /b/old");
+        run("set", "/.provisioned", EARLIER_RECORD);
+
+        assertThat(applyText("b: 1", "--prune --protect /older")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(applyText("b: 1", "--prune --protect /older --protect /newer"))
+                .isEqualTo(ExitStatus.DONE);
+        assertThat(applyText("b: 1", "--prune --root /")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(applyText("b: 1", "--prune --root / --protect /older")).isEqualTo(ExitStatus.DONE);
+
+        run("-c", "ls /; ls /b");
+        assertThat(data()).endsWith("[.provisioned, b, older]", "[]");
+    }
+
+    @Test
+    void aRecordOfAnEarlierReleaseStillOwnsItsSubtree() {
+        run("create", "-p", "/app/old");
+        run("create", "/app/.provisioned", EARLIER_RECORD);
+
+        assertThat(applyText("a: 1", "--root /app --prune")).isEqualTo(ExitStatus.DONE);
+
+        assertThat(run("stat", "/app/old")).isEqualTo(ExitStatus.REFUSED);
+    }
+
+    @Test
+    void aRollbackKeepsWhatTheSourceOwnsAndWhatItDoesNot() {
+        run("create", "-p", "/app/kafka");
+        applyText("a: 1", "--root /app");
+        String backup = folder.resolve("backup.json").toString();
+        String prune = "--root /app --prune --protect /app/kafka";
+        run("-c", "apply " + file("c.yaml", "b: 1") + " --yes --backup " + backup + " " + prune);
+
+        assertThat(run("rollback", backup, "--yes", "--no-backup")).isEqualTo(ExitStatus.DONE);
+
+        assertThat(applyText("c: 1", "--root /app --prune")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(applyText("c: 1", prune)).isEqualTo(ExitStatus.DONE);
+    }
+
+    @Test
+    void aMirrorPrunesWhatWasInItsTargetBeforeOnlyAfterAdopt() {
+        run("-c", "create -p /from/a; create -p /to/kafka; mirror /from /to --yes --no-backup");
+
+        assertThat(run("mirror", "/from", "/to", "--prune", "--yes", "--no-backup"))
+                .isEqualTo(ExitStatus.REFUSED);
+    }
+
+    @Test
+    void anEmptyRootIsRejected() {
+        Path source = file("c.yaml", "a: 1");
+
+        assertThat(apply(source, "--root", "")).isEqualTo(ExitStatus.USAGE);
+        assertThat(run("plan", source.toString(), "--root", "").code()).isEqualTo(1);
+        assertThat(run("mirror", servers + "/app", "", "--yes")).isEqualTo(ExitStatus.USAGE);
+        run("restore", "/app", "--from", source.toString(), "--into", "", "--prune", "--yes");
+
+        assertThat(transcript.text()).contains("--root is empty", "The target is empty", "Path length must be > 0");
+        assertThat(run("stat", "/a")).isEqualTo(ExitStatus.REFUSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"apply", "plan", "mirror"})
+    void theExamplesOfTheHelpNameTheirRootAndAdoptNothing(String command) {
+        run("help", command);
+
+        assertThat(data())
+                .filteredOn(line -> line.matches(" +" + command + " .*"))
+                .isNotEmpty()
+                .allMatch(line -> line.contains(" /app") && !line.contains("--adopt"));
     }
 
     @Test
@@ -511,6 +628,10 @@ class ProvisionTest {
                         "- /left/owned null",
                         "- /left/above \"x\"",
                         "0 only right, 2 different, 3 only left");
+    }
+
+    private ExitStatus applyText(String yaml, String options) {
+        return run("-c", "apply " + file("c.yaml", yaml) + " --yes --no-backup " + options);
     }
 
     private ExitStatus apply(Path source, String... more) {

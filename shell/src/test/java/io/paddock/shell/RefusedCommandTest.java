@@ -3,15 +3,24 @@ package io.paddock.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.shell.outcome.ExitStatus;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A real ZooKeeper that allows only some four-letter commands. */
+/** A real ZooKeeper that allows only some four-letter commands, and whose root no other class uses. */
 @Tag("long")
 class RefusedCommandTest {
     private static final ZooKeeperProcess SERVER = new ZooKeeperProcess();
+
+    private static String server = "";
+
+    @BeforeAll
+    static void startServer() throws Exception {
+        server = SERVER.start(Map.of("4lw.commands.whitelist", "ruok,srvr"));
+    }
 
     @AfterAll
     static void stopServer() throws Exception {
@@ -20,7 +29,6 @@ class RefusedCommandTest {
 
     @Test
     void aFourLetterCommandOutsideTheWhitelistExitsWithStatusOne() throws Exception {
-        String server = SERVER.start(Map.of("4lw.commands.whitelist", "ruok,srvr"));
         ShellUnderTest shell = new ShellUnderTest(Map.of());
 
         assertThat(shell.run("-s", server, "--connect-timeout", "60000", "ls", "/"))
@@ -29,5 +37,23 @@ class RefusedCommandTest {
         assertThat(shell.run("-s", server, "4lw", "srvr")).isEqualTo(ExitStatus.DONE);
         assertThat(shell.run("-s", server, "top")).isEqualTo(ExitStatus.REFUSED);
         assertThat(shell.transcript().text()).contains("not in the whitelist", "needs Paddock");
+    }
+
+    /** The shared server gives tests only chroots. */
+    @Test
+    void aPruneWithoutARootOrAChrootDeletesNothing() {
+        ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", server));
+        String apply = "apply - --yes --no-backup";
+        shell.run("--connect-timeout", "60000", "create", "/kafka");
+        assertThat(shell.runWithInput("a: {b: 1}", "-c", apply)).isEqualTo(ExitStatus.DONE);
+
+        for (String options : List.of(" --prune", " --prune --adopt", " --prune --protect /kafka")) {
+            assertThat(shell.runWithInput("a: 1", "-c", apply + options))
+                    .as(options)
+                    .isEqualTo(ExitStatus.REFUSED);
+        }
+
+        assertThat(shell.transcript().text()).contains("--root is missing: --prune would remove 2 znodes");
+        assertThat(shell.run("-c", "stat /kafka; stat /a/b")).isEqualTo(ExitStatus.DONE);
     }
 }

@@ -49,8 +49,8 @@ public final class ProvisionOptions {
         return record(syntax)
                 .flag("fail if a secret would be readable without a login", "--strict-secrets")
                 .flag(NO_NUMBERS, "--no-numbers")
-                .flag("remove znodes that are not in the source, in a subtree that it owns", "--prune")
-                .flag("take ownership of the subtree, even from another source", "--adopt")
+                .flag("remove znodes that are not in the source, where it owns them", "--prune")
+                .flag("take ownership of the whole subtree, even from another source", "--adopt")
                 .values("path", "a subtree to leave unchanged; may be given several times", "--protect")
                 .value("name", "the owner name to record in the subtree (default: the file's name)", "--source")
                 .value("bytes", "the maximum size of a znode's data (default: " + DATA_BYTES_MAX + ")", "--max-bytes");
@@ -113,8 +113,22 @@ public final class ProvisionOptions {
         return call.has("--prune") && !call.has("--dry-run");
     }
 
-    public static String root(Invocation call) {
-        return call.absolute(call.value("--root").orElse("/"));
+    /** Returns the scope of a source file, at the root that the options name. */
+    public static Scope scopeOfFile(Invocation call, String file) {
+        Optional<String> typed = call.value("--root");
+        if (typed.filter(String::isEmpty).isPresent()) {
+            throw call.usage("--root is empty; name the subtree of the source");
+        }
+        Scope scope = scope(call, call.absolute(typed.orElse("/")), nameOf(file));
+        // A path such as /app/.. leads to the top without naming it.
+        if (!scope.root().equals("/") || typed.equals(Optional.of("/"))) {
+            return scope;
+        }
+        if (!call.session().chroot().isEmpty()) {
+            return scope.withRootChoice(Scope.RootChoice.CHROOT);
+        }
+        call.output().advice("Warning: the source goes to /, because --root names no subtree");
+        return scope.withRootChoice(Scope.RootChoice.DEFAULT);
     }
 
     /** Returns the name of a source for its marker: the name of the file without its folder. */
@@ -186,7 +200,7 @@ public final class ProvisionOptions {
         String user = LocalNames.user(call.host().environment());
         String host = LocalNames.host(call.host().environment());
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        return new Marker(scope.source(), revision, now, user + "@" + host, plan.secrets());
+        return new Marker(scope.source(), revision, now, user + "@" + host, plan.secrets(), plan.ownership());
     }
 
     private static void printColoured(Output output, String line) {

@@ -17,8 +17,16 @@ import java.util.Optional;
  * @param by who applied it
  * @param secrets the znodes whose data must not be printed, by path below the root
  * @param root the root of the subtree; empty if that is the parent of the marker
+ * @param ownership what the source may prune
  */
-public record Marker(String source, String revision, String time, String by, List<String> secrets, String root) {
+public record Marker(
+        String source,
+        String revision,
+        String time,
+        String by,
+        List<String> secrets,
+        String root,
+        Ownership ownership) {
     /** The name of the znode. */
     public static final String NAME = ".provisioned";
 
@@ -30,12 +38,12 @@ public record Marker(String source, String revision, String time, String by, Lis
     }
 
     /** Creates a marker for the subtree of its parent. */
-    public Marker(String source, String revision, String time, String by, List<String> secrets) {
-        this(source, revision, time, by, secrets, "");
+    public Marker(String source, String revision, String time, String by, List<String> secrets, Ownership ownership) {
+        this(source, revision, time, by, secrets, "", ownership);
     }
 
     Marker withRoot(String other) {
-        return new Marker(source, revision, time, by, secrets, other);
+        return new Marker(source, revision, time, by, secrets, other, ownership);
     }
 
     /** Returns the root of the subtree that this marker describes if it is at this path. */
@@ -57,6 +65,7 @@ public record Marker(String source, String revision, String time, String by, Lis
         if (!root.isEmpty()) {
             json = json.and("root", Json.string(root));
         }
+        json = ownership.addedTo(json);
         return Content.of((secrets.isEmpty() ? json : json.and("secrets", Json.strings(secrets))).toString());
     }
 
@@ -75,7 +84,8 @@ public record Marker(String source, String revision, String time, String by, Lis
                         secrets == null
                                 ? List.of()
                                 : secrets.list().stream().map(SourceNode::text).toList(),
-                        text(root, "root"));
+                        text(root, "root"),
+                        Ownership.read(root));
             }
         } catch (ShellFailure notJson) {
             throw ShellFailure.refused("The znode " + path + " is not the marker of a source: " + notJson.getMessage());

@@ -55,7 +55,8 @@ public final class Markers {
             String marker = ZnodePaths.child(path, Marker.NAME);
             try {
                 add(marker, Content.ofNullable(zooKeeper.getData(marker, false, new Stat())))
-                        .ifPresent(owner -> ownersAbove.put(marker, owner));
+                        .filter(found -> !isUnclaimed(marker, found.ownership(), root))
+                        .ifPresent(found -> ownersAbove.put(marker, found.source()));
             } catch (KeeperException.NoNodeException noOwner) {
                 // A marker may follow further up.
             } catch (KeeperException.NoAuthException closed) {
@@ -64,6 +65,13 @@ public final class Markers {
             }
         }
         return this;
+    }
+
+    /** An apply with a forgotten root leaves a marker at the top, which must not claim the subtrees of others. */
+    private static boolean isUnclaimed(String marker, Ownership ownership, String root) {
+        return ZnodePaths.parent(marker).equals("/")
+                && ownership.isPartial()
+                && !ownership.children().contains(Ownership.childOf("/", root));
     }
 
     /** Adds a marker with any name. */
@@ -97,13 +105,13 @@ public final class Markers {
         return List.copyOf(unreadable);
     }
 
-    private Optional<String> add(String path, Content content) {
+    private Optional<Marker> add(String path, Content content) {
         try {
             Marker marker = Marker.read(path, content);
             for (String relative : marker.secrets()) {
                 secrets.add(ZnodePaths.under(marker.rootAt(path), relative));
             }
-            return Optional.of(marker.source());
+            return Optional.of(marker);
         } catch (ShellFailure notAMarker) {
             // An unrelated znode with the same name.
             return Optional.empty();

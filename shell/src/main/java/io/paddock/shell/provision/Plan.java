@@ -18,6 +18,7 @@ import org.apache.zookeeper.data.ACL;
  * @param secrets the znodes whose data must not be printed in future, by path below the root
  * @param isMarkerStale whether the marker changes, even if nothing else does
  * @param warnings what the plan cannot keep or do
+ * @param ownership what the source may prune in future
  */
 public record Plan(
         String root,
@@ -26,13 +27,25 @@ public record Plan(
         NavigableMap<String, FetchedZnode> actual,
         List<String> secrets,
         boolean isMarkerStale,
-        List<String> warnings) {
+        List<String> warnings,
+        Ownership ownership) {
     /** Copies the lists. */
     public Plan {
         changes = List.copyOf(changes);
         extra = List.copyOf(extra);
         secrets = List.copyOf(secrets);
         warnings = List.copyOf(warnings);
+    }
+
+    /** Creates a plan that gives no source a right to prune. */
+    Plan(
+            String root,
+            List<PlanStep> changes,
+            List<String> extra,
+            NavigableMap<String, FetchedZnode> actual,
+            List<String> secrets,
+            List<String> warnings) {
+        this(root, changes, extra, actual, secrets, false, warnings, Ownership.NOTHING);
     }
 
     /** Returns whether there are no changes. */
@@ -42,7 +55,7 @@ public record Plan(
 
     /** Returns a copy with another list of znodes that remain. */
     public Plan withExtra(List<String> other) {
-        return new Plan(root, changes, other, actual, secrets, isMarkerStale, warnings);
+        return new Plan(root, changes, other, actual, secrets, isMarkerStale, warnings, ownership);
     }
 
     /** Returns the paths of the secrets that a client without credentials could read after the changes. */

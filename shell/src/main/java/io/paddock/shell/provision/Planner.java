@@ -137,8 +137,9 @@ public final class Planner {
             changes.addAll(removals(extra, actual, markers));
         }
         refuseOthers(changes, owner, roots);
+        PruneGuard guard = new PruneGuard(scope, actual, marker(actual));
         if (isRemoving) {
-            refuseUnowned(extra, actual);
+            guard.check(extra, desired);
         }
         for (String path : isRemoving ? List.<String>of() : extra) {
             if (desired.subtreeAcl(ZnodePaths.relative(scope.root(), path)).isPresent()) {
@@ -146,9 +147,17 @@ public final class Planner {
             }
         }
         List<String> secrets = secretsFromThenOn(desired, actual, changes);
-        boolean isMarkerStale = isOurs(owner) && !isMarked(actual, secrets);
+        Ownership ownership = guard.after(changes);
+        boolean isMarkerStale = isOurs(owner) && !isMarked(actual, secrets, ownership);
         return new Plan(
-                scope.root(), changes, isRemoving ? List.of() : extra, actual, secrets, isMarkerStale, warnings);
+                scope.root(),
+                changes,
+                isRemoving ? List.of() : extra,
+                actual,
+                secrets,
+                isMarkerStale,
+                warnings,
+                ownership);
     }
 
     /** Returns the plan for a copy that nobody owns. It deletes nothing, and replaces no ACL that protects anything. */
@@ -169,7 +178,7 @@ public final class Planner {
             }
         }
         List<PlanStep> changes = completed(writes, desired, actual, warnings);
-        return new Plan(scope.root(), changes, List.of(), actual, desired.secrets(), false, warnings);
+        return new Plan(scope.root(), changes, List.of(), actual, desired.secrets(), warnings);
     }
 
     /** Returns the plan that brings back an earlier state, whoever owns the subtree. Markers count as ordinary znodes. */
@@ -193,8 +202,7 @@ public final class Planner {
         if (scope.isPruning()) {
             changes.addAll(removals(newer, actual, markers));
         }
-        return new Plan(
-                scope.root(), changes, scope.isPruning() ? List.of() : newer, actual, List.of(), false, warnings);
+        return new Plan(scope.root(), changes, scope.isPruning() ? List.of() : newer, actual, List.of(), warnings);
     }
 
     /** Adds the sequence numbers to the writes, and warns of kinds that they cannot change. */
@@ -232,7 +240,7 @@ public final class Planner {
                 .filter(path -> !desired.znodes().containsKey(ZnodePaths.relative(scope.root(), path)))
                 .toList();
         changes.addAll(removals(extra, lasting, markers));
-        return new Plan(scope.root(), changes, List.of(), actual, List.of(), false, List.of());
+        return new Plan(scope.root(), changes, List.of(), actual, List.of(), List.of());
     }
 
     private List<PlanStep> writes(DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Markers markers) {
@@ -275,12 +283,13 @@ public final class Planner {
         return scope.isAdopting() || owner.isEmpty() || owner.get().equals(scope.source());
     }
 
-    private boolean isMarked(NavigableMap<String, FetchedZnode> actual, List<String> secrets) {
+    private boolean isMarked(NavigableMap<String, FetchedZnode> actual, List<String> secrets, Ownership ownership) {
         return actual.containsKey(scope.marker())
                 && !(scope.hasMarkerOutside() && actual.containsKey(scope.usualMarker()))
                 && marker(actual)
                         .filter(marker -> marker.source().equals(scope.source())
-                                && marker.secrets().equals(secrets))
+                                && marker.secrets().equals(secrets)
+                                && marker.ownership().equals(ownership))
                         .isPresent();
     }
 
@@ -418,13 +427,6 @@ public final class Planner {
             }
         }
         return extra;
-    }
-
-    private void refuseUnowned(List<String> extra, NavigableMap<String, FetchedZnode> actual) {
-        if (!scope.isAdopting() && owner(actual).isEmpty()) {
-            throw ShellFailure.refused(scope.root() + " is not owned by a source yet: --prune would remove "
-                    + extra.size() + " znodes such as " + extra.get(0) + "; --adopt takes it over");
-        }
     }
 
     /** Refuses to change what another source owns, here and further down. */

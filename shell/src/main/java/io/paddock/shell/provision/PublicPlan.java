@@ -35,7 +35,8 @@ public final class PublicPlan {
                 plan.actual(),
                 plan.secrets(),
                 plan.isMarkerStale(),
-                plan.warnings());
+                plan.warnings(),
+                plan.ownership());
     }
 
     private static boolean isProtected(State state) {

@@ -95,7 +95,7 @@ public final class Restoration {
         if (!options.contains(Option.OLD_ACLS)) {
             warnings.addAll(newReaders(plan, changes));
         }
-        return new Plan(plan.root(), changes, plan.extra(), plan.actual(), plan.secrets(), false, warnings);
+        return new Plan(plan.root(), changes, plan.extra(), plan.actual(), plan.secrets(), warnings);
     }
 
     private List<String> conflicts() {

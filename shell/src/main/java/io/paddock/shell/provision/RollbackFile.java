@@ -68,6 +68,7 @@ public final class RollbackFile {
                         .and("root", Json.string(plan.root()))
                         .and("record", Json.string(scope.hasMarkerOutside() ? scope.marker() : ""))
                         .and("owned", Json.bool(!scope.source().equals(Scope.NO_OWNER)))
+                        .and("ownsPart", Json.bool(plan.ownership().isPartial()))
                         .and("protected", Json.strings(scope.protectedPaths()))
                         .and("changes", Json.array(changes));
         try {
@@ -168,7 +169,17 @@ public final class RollbackFile {
                 step.before(),
                 step.after(),
                 step.isSecret() || markers.isSecret(step.path())));
-        return new Plan(root, changes, List.of(), actual, List.copyOf(secrets), false, warnings);
+        Ownership ownership = planner.marker(actual)
+                .map(Marker::ownership)
+                .orElse(Ownership.NOTHING)
+                .after(root, hasPrunedOnlyItsOwn(backup) ? changes : removals);
+        return new Plan(root, changes, List.of(), actual, List.copyOf(secrets), false, warnings, ownership);
+    }
+
+    /** Otherwise, the znodes that return may be those of a stranger. */
+    private static boolean hasPrunedOnlyItsOwn(SourceNode backup) {
+        SourceNode ownsPart = backup.children().get("ownsPart");
+        return ownsPart != null && ownsPart.text().equals("true");
     }
 
     private static Undo parse(SourceNode entry) {

@@ -16,6 +16,7 @@ import org.apache.zookeeper.data.Id;
  * @param dataBytesMax the longest allowed data
  * @param identities the identities that {@code auth} in an ACL stands for
  * @param marker the path of the znode that records the owner
+ * @param rootChoice how the user chose the root
  */
 public record Scope(
         String root,
@@ -25,9 +26,20 @@ public record Scope(
         List<String> protectedPaths,
         int dataBytesMax,
         List<Id> identities,
-        String marker) {
+        String marker,
+        RootChoice rootChoice) {
     /** The source of a plan that takes no ownership. No file has this name. */
     public static final String NO_OWNER = "/";
+
+    /** How the user chose the root. Only a source with a named root can own all of it. */
+    public enum RootChoice {
+        /** The command names it. */
+        NAMED,
+        /** The command names none, so it is the chroot of the session. */
+        CHROOT,
+        /** The command names none, so it is the top of the ensemble's tree. */
+        DEFAULT
+    }
 
     /** Copies the lists. */
     public Scope {
@@ -52,7 +64,8 @@ public record Scope(
                 protectedPaths,
                 dataBytesMax,
                 identities,
-                ZnodePaths.child(root, Marker.NAME));
+                ZnodePaths.child(root, Marker.NAME),
+                RootChoice.NAMED);
     }
 
     /** Returns a copy whose marker is at this path. Fails unless that is outside the subtree. */
@@ -62,17 +75,23 @@ public record Scope(
             throw ShellFailure.usage("Cannot keep the record at " + path
                     + ": choose an unprotected path that is neither in nor above " + root);
         }
-        return new Scope(root, source, isPruning, isAdopting, protectedPaths, dataBytesMax, identities, path);
+        return new Scope(
+                root, source, isPruning, isAdopting, protectedPaths, dataBytesMax, identities, path, rootChoice);
     }
 
     /** Returns a copy with other protected subtrees. */
     public Scope withProtected(List<String> other) {
-        return new Scope(root, source, isPruning, isAdopting, other, dataBytesMax, identities, marker);
+        return new Scope(root, source, isPruning, isAdopting, other, dataBytesMax, identities, marker, rootChoice);
     }
 
     /** Returns a copy with another limit for data. */
     public Scope withDataBytesMax(int other) {
-        return new Scope(root, source, isPruning, isAdopting, protectedPaths, other, identities, marker);
+        return new Scope(root, source, isPruning, isAdopting, protectedPaths, other, identities, marker, rootChoice);
+    }
+
+    /** Returns a copy whose root was chosen in this way. */
+    public Scope withRootChoice(RootChoice other) {
+        return new Scope(root, source, isPruning, isAdopting, protectedPaths, dataBytesMax, identities, marker, other);
     }
 
     /** Returns whether a path is in a protected subtree. */

@@ -82,6 +82,9 @@ public final class RestoreCommand implements ShellCommand {
         }
         Set<Restoration.Option> options = options(call);
         String source = DoubtfulPath.argument(call, 0);
+        call.value("--into")
+                .filter(typed -> typed.isEmpty() || ProvisionOptions.isPruning(call))
+                .ifPresent(typed -> DoubtfulPath.check(call, typed));
         String root =
                 call.value("--into").map(call.session().workingPath()::resolve).orElse(source);
         ZooKeeper client = call.zooKeeper();

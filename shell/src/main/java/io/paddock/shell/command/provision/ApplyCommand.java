@@ -24,17 +24,17 @@ public final class ApplyCommand implements ShellCommand {
                 .value("text", "the revision to record (default: a digest of the source)", "--revision")
                 .argument("source", "a directory, a .yaml, .json or .properties file, or - for YAML on standard input")
                 .example("apply config.yaml --root /app", "asks first, keeps a rollback file")
-                .example("apply base.yaml --overlay prod.yaml --prune --yes", "in CI");
+                .example("apply base.yaml --overlay prod.yaml --root /app --prune --yes", "in CI");
     }
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String source = call.argument(0);
         if (ProvisionOptions.isPruning(call)) {
-            call.value("--root").ifPresent(root -> DoubtfulPath.check(call, root));
+            call.value("--root").filter(root -> !root.isEmpty()).ifPresent(root -> DoubtfulPath.check(call, root));
         }
         DesiredTree desired = ProvisionOptions.read(call, source);
-        Scope scope = ProvisionOptions.scope(call, ProvisionOptions.root(call), ProvisionOptions.nameOf(source));
+        Scope scope = ProvisionOptions.scopeOfFile(call, source);
         Plan plan = ProvisionOptions.plan(call, call.zooKeeper(), scope, desired);
         PlanWriter writer = new PlanWriter(call);
         Apply apply = writer.prepare(

@@ -32,7 +32,7 @@ public final class MirrorCommand implements ShellCommand {
                 .flag("continue the sequence numbers of sequential znodes (the default)", "--numbers")
                 .argument(Syntax.PATH + " from", "a path, or HOST:PORT/path")
                 .argument(Syntax.PATH + " to", "a path, or HOST:PORT/path")
-                .example("mirror /app zk2:2181/app --prune --adopt --yes", "once")
+                .example("mirror /app zk2:2181/app --prune", "once, asks first")
                 .example("mirror zk2:2181/app /app --continuous --yes", "until Ctrl-C");
     }
 
@@ -40,6 +40,9 @@ public final class MirrorCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         if (ProvisionOptions.isPruning(call)) {
             call.argumentsFrom(0).forEach(typed -> DoubtfulPath.check(call, typed));
+        }
+        if (call.argument(1).isEmpty()) {
+            throw call.usage("The target is empty; name the subtree of the mirror");
         }
         PlanWriter writer = new PlanWriter(call);
         if (!call.has("--continuous")) {

@@ -21,13 +21,13 @@ public final class PlanCommand implements ShellCommand {
                 .flag("plan for an apply that keeps no rollback file", "--no-backup")
                 .argument("source", "a directory, a .yaml, .json or .properties file, or - for YAML on standard input")
                 .example("plan config.yaml --root /app", "+ new, - removed, ~ changed")
-                .example("plan base.yaml --overlay prod.yaml --prune", "also lists the znodes to remove");
+                .example("plan base.yaml --overlay prod.yaml --root /app --prune", "also lists the znodes to remove");
     }
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String source = call.argument(0);
-        Scope scope = ProvisionOptions.scope(call, ProvisionOptions.root(call), ProvisionOptions.nameOf(source));
+        Scope scope = ProvisionOptions.scopeOfFile(call, source);
         Plan plan = ProvisionOptions.plan(call, call.zooKeeper(), scope, ProvisionOptions.read(call, source));
         new PlanWriter(call).prepare(call.zooKeeper(), scope, plan, "");
         ProvisionOptions.print(call, plan);

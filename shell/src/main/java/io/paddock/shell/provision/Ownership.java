@@ -1,0 +1,93 @@
+package io.paddock.shell.provision;
+
+import io.paddock.shell.output.Json;
+import io.paddock.shell.tree.ZnodePaths;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The part of a subtree that its source may prune, as the marker states it.
+ *
+ * @param kind how much of the subtree
+ * @param children for {@link Kind#CHILDREN}, the names of the root's children that the source has created
+ */
+public record Ownership(Kind kind, List<String> children) {
+    static final Ownership UNSTATED = new Ownership(Kind.UNSTATED, List.of());
+    static final Ownership ALL = new Ownership(Kind.ALL, List.of());
+    static final Ownership NOTHING = new Ownership(Kind.CHILDREN, List.of());
+
+    /** The marker must fit into a request. The source needs {@code --adopt} to prune children beyond this. */
+    private static final int NAME_CHARS_MAX = 32_000;
+
+    private static final String FIELD = "owns";
+
+    /** How much of a subtree a source owns. */
+    public enum Kind {
+        /** The whole subtree, unless its root is {@code /}: earlier shells recorded that for a forgotten root. */
+        UNSTATED,
+        /** The whole tree, at a root of {@code /} that the user has named. */
+        ALL,
+        /** Only the listed children and their descendants. The others belong to strangers. */
+        CHILDREN
+    }
+
+    /** Copies the list. */
+    public Ownership {
+        children = List.copyOf(children);
+    }
+
+    /** Reads the field of a marker. An unknown value gives no right to prune. */
+    static Ownership read(SourceNode marker) {
+        SourceNode owns = marker.children().get(FIELD);
+        if (owns == null) {
+            return UNSTATED;
+        }
+        return owns.text().equals("all")
+                ? ALL
+                : new Ownership(
+                        Kind.CHILDREN,
+                        owns.list().stream().map(SourceNode::text).toList());
+    }
+
+    /** Returns the name of the root's child that contains a path below the root. */
+    static String childOf(String root, String path) {
+        String relative = ZnodePaths.relative(root, path);
+        int slash = relative.indexOf('/');
+        return slash < 0 ? relative : relative.substring(0, slash);
+    }
+
+    Json addedTo(Json marker) {
+        return switch (kind) {
+            case UNSTATED -> marker;
+            case ALL -> marker.and(FIELD, Json.string("all"));
+            case CHILDREN -> marker.and(FIELD, Json.strings(children));
+        };
+    }
+
+    boolean isPartial() {
+        return kind == Kind.CHILDREN;
+    }
+
+    /** Returns the ownership after the source has made these changes. */
+    Ownership after(String root, List<PlanStep> changes) {
+        if (!isPartial()) {
+            return this;
+        }
+        Set<String> names = new TreeSet<>(children);
+        int chars = children.stream().mapToInt(String::length).sum();
+        for (PlanStep change : changes) {
+            if (change.path().equals(root) || !ZnodePaths.parent(change.path()).equals(root)) {
+                continue;
+            }
+            String name = ZnodePaths.name(change.path());
+            if (change.kind() == PlanStep.Kind.DELETE) {
+                names.remove(name);
+            } else if (change.kind() == PlanStep.Kind.CREATE && chars + name.length() <= NAME_CHARS_MAX) {
+                names.add(name);
+                chars += name.length();
+            }
+        }
+        return new Ownership(kind, List.copyOf(names));
+    }
+}

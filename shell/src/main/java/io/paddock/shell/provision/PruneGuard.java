@@ -1,0 +1,102 @@
+package io.paddock.shell.provision;
+
+import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.ZnodePaths;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Decides what a source owns, and keeps it from pruning anything else. */
+final class PruneGuard {
+    private final Scope scope;
+    private final Map<String, FetchedZnode> actual;
+    private final boolean hasMarker;
+
+    /** What the source owns before the changes of its plan. */
+    private final Ownership ownership;
+
+    PruneGuard(Scope scope, Map<String, FetchedZnode> actual, Optional<Marker> marker) {
+        this.scope = scope;
+        this.actual = actual;
+        this.hasMarker = marker.isPresent();
+        this.ownership = ownership(scope, actual, marker);
+    }
+
+    private static Ownership ownership(Scope scope, Map<String, FetchedZnode> actual, Optional<Marker> marker) {
+        boolean isNamed = scope.rootChoice() == Scope.RootChoice.NAMED;
+        if (isNamed && (scope.isAdopting() || (marker.isEmpty() && !hasChildren(scope, actual)))) {
+            return scope.root().equals("/") ? Ownership.ALL : Ownership.UNSTATED;
+        }
+        return marker.filter(found -> found.source().equals(scope.source()))
+                .map(Marker::ownership)
+                .orElse(Ownership.NOTHING);
+    }
+
+    /** A protected subtree is not read, so it may exist. */
+    private static boolean hasChildren(Scope scope, Map<String, FetchedZnode> actual) {
+        Predicate<String> isBelow = path -> !path.equals(scope.root()) && ZnodePaths.isWithin(scope.root(), path);
+        return actual.containsKey(scope.root())
+                && (actual.keySet().stream().anyMatch(isBelow)
+                        || scope.protectedPaths().stream().anyMatch(isBelow));
+    }
+
+    /** Returns what the source owns after these changes. */
+    Ownership after(List<PlanStep> changes) {
+        return ownership.after(scope.root(), changes);
+    }
+
+    /** Fails unless the source may delete all these znodes, of which there is at least one. */
+    void check(List<String> extra, DesiredTree desired) {
+        if (scope.rootChoice() == Scope.RootChoice.DEFAULT) {
+            throw withoutRoot(extra);
+        }
+        Set<String> listed = Set.copyOf(ownership.children());
+        List<String> foreign = extra.stream()
+                .filter(path -> !isOwned(Ownership.childOf(scope.root(), path), listed, desired))
+                .toList();
+        if (foreign.isEmpty()) {
+            return;
+        }
+        if (scope.rootChoice() == Scope.RootChoice.CHROOT) {
+            throw withoutRoot(foreign);
+        }
+        if (!hasMarker) {
+            throw ShellFailure.refused(
+                    scope.root() + " is not owned by a source yet: " + removal(foreign) + "; --adopt takes it over");
+        }
+        throw ShellFailure.refused("The source '" + scope.source() + "' does not own all of " + scope.root() + ": "
+                + removal(foreign) + "; --protect keeps them, and --adopt takes them over");
+    }
+
+    private boolean isOwned(String child, Set<String> listed, DesiredTree desired) {
+        if (ownership.isPartial()) {
+            return listed.contains(child);
+        }
+        boolean isNamed = scope.rootChoice() == Scope.RootChoice.NAMED;
+        if (!scope.root().equals("/") || (isNamed && ownership.equals(Ownership.ALL))) {
+            return true;
+        }
+        // The marker or this command may be at / by mistake. The last transaction of the first apply created the
+        // marker.
+        long markerZxid = czxid(Marker.NAME);
+        long childZxid = czxid(child);
+        return childZxid == markerZxid
+                || (childZxid > markerZxid && (isNamed || desired.znodes().containsKey(child)));
+    }
+
+    private long czxid(String child) {
+        return actual.get(ZnodePaths.child(scope.root(), child)).stat().getCzxid();
+    }
+
+    private static ShellFailure withoutRoot(List<String> paths) {
+        return ShellFailure.refused("--root is missing: " + removal(paths)
+                + "; name the subtree of the source with --root, even if it is /");
+    }
+
+    private static String removal(List<String> paths) {
+        return "--prune would remove " + paths.size() + " znodes such as " + paths.get(0);
+    }
+}
