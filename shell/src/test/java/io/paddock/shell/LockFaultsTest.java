@@ -18,6 +18,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code lock} and {@code elect} under faults. All processes of a program share a file lock, which ends with the last one. */
 @OnAServer
 class LockFaultsTest {
+    private static final int SHORT_SESSION_S = 8;
+
+    /** A killed shell's program ends before its session of 30 s can expire. */
+    private static final int KILLED_TIMEOUT_S = 25;
+
     /** Ignores SIGTERM, and has a daemon and a child without an environment. All end when the test's files are gone. */
     private static final String STUBBORN = """
             trap '' TERM
@@ -76,7 +81,8 @@ class LockFaultsTest {
                             .as(name)
                             .isEqualTo(ExitStatus.DONE);
                 }
-                awaitEndOfProgram(folder.resolve("deposed"));
+                // The other sessions have just expired, so this one could have too. The allowance is a second timeout.
+                awaitEndOfProgram(folder.resolve("deposed"), SHORT_SESSION_S);
                 deposed.cut();
                 assertThat(run("kill -CONT " + paused.pid())).isZero();
                 assertThat(List.of(cutOff.join(), misled.join())).containsOnly(ExitStatus.NO_CONNECTION);
@@ -97,7 +103,7 @@ class LockFaultsTest {
         holder.destroyForcibly().waitFor();
         watchdogs.get(0).destroyForcibly();
 
-        awaitEndOfProgram(folder);
+        awaitEndOfProgram(folder, KILLED_TIMEOUT_S);
     }
 
     /** An order that the first watchdog has left in the pipe is valid for the next, so the session must be short. */
@@ -115,7 +121,8 @@ class LockFaultsTest {
                 shell.transcript());
         watchdogsOf(holder).forEach(ProcessHandle::destroyForcibly);
 
-        awaitEndOfProgram(folder);
+        // The promise is the session timeout of 15 s. The allowance is for the restarts, which may be seconds late.
+        awaitEndOfProgram(folder, 25);
     }
 
     @Test
@@ -125,7 +132,7 @@ class LockFaultsTest {
 
         assertThat(run("kill -9 -" + holder.pid())).isZero();
 
-        awaitEndOfProgram(folder);
+        awaitEndOfProgram(folder, KILLED_TIMEOUT_S);
     }
 
     @Test
@@ -219,7 +226,8 @@ class LockFaultsTest {
 
     private String[] shortSession(String name, String address) throws IOException {
         Path own = Files.writeString(Files.createDirectory(folder.resolve(name)).resolve("program"), STUBBORN);
-        return new String[] {"-s", address, "--timeout", "8000", "lock", "/" + name, "--", "sh", own.toString()};
+        String timeoutMs = Integer.toString(SHORT_SESSION_S * 1_000);
+        return new String[] {"-s", address, "--timeout", timeoutMs, "lock", "/" + name, "--", "sh", own.toString()};
     }
 
     private String through(Relay relay) {
@@ -247,8 +255,8 @@ class LockFaultsTest {
         return znode;
     }
 
-    private static void awaitEndOfProgram(Path directory) throws IOException, InterruptedException {
-        assertThat(run("flock -w 25 " + directory + "/held true"))
+    private static void awaitEndOfProgram(Path directory, int timeoutS) throws IOException, InterruptedException {
+        assertThat(run("flock -w " + timeoutS + " " + directory + "/held true"))
                 .as("all processes end")
                 .isZero();
     }
