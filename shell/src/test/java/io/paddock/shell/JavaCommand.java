@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /** Command lines that start Java. */
 final class JavaCommand {
     /** As bin/shell.sh does: start-up counts. */
-    private static final List<String> QUICK =
+    static final List<String> QUICK =
             List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xshare:auto", "-Xlog:disable", "-Xlog:all=off");
 
     private JavaCommand() {}

@@ -65,7 +65,7 @@ class ZkCliComparisonTest {
         Path log = folder.resolve("log");
         Path typed = Files.writeString(folder.resolve("typed"), input + "quit\n");
         Process process = new ProcessBuilder(
-                        JavaCommand.of(List.of(), "org.apache.zookeeper.ZooKeeperMain", "-server", servers))
+                        JavaCommand.of(JavaCommand.QUICK, "org.apache.zookeeper.ZooKeeperMain", "-server", servers))
                 .redirectInput(typed.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
