@@ -40,6 +40,7 @@ final class ImportTest {
                 EnsembleSettings.of(ServerKind.ZOOKEEPER, 1).withJvmArgument("-Dzookeeper.extendedTypesEnabled=true");
         try (LocalEnsemble old = LocalEnsemble.start(settings);
                 LocalEnsemble next = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3)
+                        .embedded()
                         .withJvmArgument("-Dzookeeper.extendedTypesEnabled=true"))) {
             ServerProcess zooKeeper = old.server(1);
             moveToLateZxid(zooKeeper);

@@ -44,6 +44,7 @@ final class NewServersTest {
         Path file = folder.resolve("app.snapshot");
         Seen seen = saveAndGoOn(file);
         EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
                 .withConfig("paddock.httpApi", "true")
                 .withConfig("admin.serverAddress", "127.0.0.1");
         try (LocalEnsemble next = LocalEnsemble.prepare(settings)) {
@@ -69,10 +70,11 @@ final class NewServersTest {
 
     /** Each start is an election, which moves the zxid to another term. */
     private static Seen saveAndGoOn(Path file) throws Exception {
-        try (LocalEnsemble lost = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1))) {
+        try (LocalEnsemble lost =
+                LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded())) {
             assertThat(new ShellProgram(lost.connectString()).run("snapshot", "save", file.toString()))
                     .contains("Saved ");
-            lost.server(1).kill9();
+            lost.server(1).stop();
             lost.server(1).start();
             lost.awaitServing();
             try (RawClient client = RawClient.openSession(lost.server(1).address(), TIMEOUT_MS)) {

@@ -59,6 +59,7 @@ final class SnapshotTest {
         Path file = folder.resolve("app.snapshot");
         SortedMap<String, SampleTree.Seen> before;
         EnsembleSettings scheduled = paddock(3)
+                .embedded()
                 .withConfig("paddock.backupIntervalHours", "1")
                 .withConfig("paddock.backupDir", folder.toString());
         try (LocalEnsemble first = LocalEnsemble.start(scheduled)) {

@@ -7,6 +7,8 @@ import io.paddock.cluster.ensemble.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Imports ZooKeeper's files into a server that is not running. */
@@ -23,14 +25,18 @@ public final class ZooKeeperImport {
 
     public static String run(ServerProcess server, int expectedStatus) throws IOException, InterruptedException {
         Path output = server.config().resolveSibling("import.log");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-Djava.io.tmpdir=" + server.config().getParent(),
-                        "-cp",
-                        ServerKind.PADDOCK.classPath(),
-                        "io.paddock.server.tool.ImportMain",
-                        server.config().toString())
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Djava.io.tmpdir=" + server.config().getParent()));
+        command.addAll(ServerKind.PADDOCK.quickStartOptions());
+        command.addAll(List.of(
+                "-cp",
+                ServerKind.PADDOCK.classPath(),
+                "io.paddock.server.tool.ImportMain",
+                server.config().toString()));
+        Process process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
