@@ -53,7 +53,9 @@ final class ZooKeeperClasses {
         Properties original = System.getProperties();
         Properties replaced = new Properties();
         replaced.putAll(original);
-        replaced.keySet().removeIf(key -> key.toString().matches("(zookeeper|jute)\\..*"));
+        replaced.keySet()
+                .removeIf(key -> key.toString().startsWith("zookeeper.")
+                        || key.toString().startsWith("jute."));
         replaced.putAll(options);
         System.setProperties(replaced);
         try {
