@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 record TakeoverHost(List<String> arguments, FatalHandler fatal) implements Takeover.Host {
     private static final Logger LOG = LoggerFactory.getLogger(TakeoverHost.class);
 
+    /** With the value {@code true}, this system property omits the warm-up. It is no setting: only tests use it. */
+    private static final String SKIP_WARM_UP_PROPERTY = "io.paddock.skipMigrationWarmUp";
+
     @Override
     public ServerConfig currentConfig() throws IOException {
         String[] line = arguments.toArray(String[]::new);
@@ -37,6 +40,9 @@ record TakeoverHost(List<String> arguments, FatalHandler fatal) implements Takeo
 
     @Override
     public void trySwitch(Path folder) throws IOException {
+        if (Boolean.getBoolean(SKIP_WARM_UP_PROPERTY)) {
+            return;
+        }
         LOG.info("trying the switch with empty servers, so that the real one is quick");
         int servers = currentConfig().ensemble().isStandalone() ? 1 : 2;
         // Their elections would look like those of the real ensemble.

@@ -65,6 +65,7 @@ final class DebianRunbookTest {
             }
         }
         succeed("""
+                paddock server --prepare
                 chmod -R a+rX .
                 ln -s conf_example /etc/zookeeper/conf
                 echo 1 >/etc/zookeeper/conf/myid
@@ -143,7 +144,8 @@ final class DebianRunbookTest {
         Process process = new ProcessBuilder(
                         bash(
                                 ". /etc/zookeeper/conf/environment; exec " + AS_ZOOKEEPER
-                                        + "\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 $JAVA_OPTS"
+                                        + "\"$JAVA_HOME/bin/java\" -XX:+UseSerialGC " + Site.SCRIPT_OPTIONS
+                                        + " $JAVA_OPTS"
                                         + " -cp /usr/share/java/zookeeper.jar:/usr/share/java/zookeeper-jute.jar:'libraries/*' $ZOOMAIN $ZOOCFG"))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
@@ -185,7 +187,7 @@ final class DebianRunbookTest {
                 "PATH=" + root + "/usr/bin:" + System.getenv("PATH"),
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "PADDOCK_HEAP=128m",
-                "JVMFLAGS=-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5",
+                "JVMFLAGS=" + Site.SCRIPT_OPTIONS,
                 "bash",
                 "-ec",
                 script.replaceAll("(?<=[ =>:])/(?=etc/|var/|run/|usr/)", Matcher.quoteReplacement(root + "/")));

@@ -82,12 +82,11 @@ final class EarlierZooKeepersTest {
             }
         }
 
-        for (Machine machine : site.machines()) {
+        Machine first = site.machines().get(0);
+        assertThat(first.goBack()).containsPattern(Site.LOAD_PROOF);
+        for (Machine machine : site.allExcept(first)) {
             machine.goBack();
         }
-        assertThat(site.machines().get(0).paddock().config().resolveSibling("back.log"))
-                .content()
-                .containsPattern(Site.LOAD_PROOF);
         site.resumeZooKeepers();
         applications.check("back");
         if (hasContainer) {

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.server.config.ConfigException;
+import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.tool.migrate.MigrateArguments;
+import io.paddock.server.tool.migrate.MigrationSteps;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -13,12 +17,25 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 /** One machine of a migration: its ZooKeeper and its Paddock, which share zoo.cfg, folders and ports. Owned by one thread. */
 record Machine(ServerProcess zooKeeper, ServerProcess paddock) {
     /** The limit of each wait in a migration test. */
     static final Duration TIMEOUT = Duration.ofSeconds(200);
+
+    /** Log4j's full implementation would take a third of ZooKeeper's start. */
+    private static final List<String> SIMPLE_LOG = List.of(
+            "-Dlog4j2.loggerContextFactory=org.apache.logging.log4j.simple.SimpleLoggerContextFactory",
+            "-Dlog4j2.simplelogLevel=INFO",
+            "-Dlog4j2.simplelogShowdatetime=true");
+
+    /** Starts ZooKeeper, without waiting for it. */
+    void startZooKeeper() throws IOException {
+        zooKeeper.startWith(SIMPLE_LOG);
+    }
 
     /** Starts Paddock next to ZooKeeper, without waiting for it. */
     void prepare() throws IOException, InterruptedException {
@@ -71,19 +88,45 @@ record Machine(ServerProcess zooKeeper, ServerProcess paddock) {
 
     /** Starts ZooKeeper, as systemd would, and expects it to fail. */
     void assertThatZooKeeperCannotStart() throws IOException, InterruptedException {
-        zooKeeper.start();
+        startZooKeeper();
         assertThat(zooKeeper.awaitExit(Deadline.in(TIMEOUT)))
                 .as("the exit status of %s", zooKeeper)
                 .isNotZero();
     }
 
-    /** Stops Paddock and writes ZooKeeper's files, without starting ZooKeeper. */
-    void goBack() throws IOException, InterruptedException {
+    /**
+     * Stops Paddock and writes ZooKeeper's files, without starting ZooKeeper. The step runs in this JVM, which has its code
+     * loaded already. Returns its output.
+     */
+    String goBack() throws IOException, InterruptedException, ConfigException {
         paddock.stop();
-        migrate("back");
+        String file = paddock.config().toString();
+        List<String> output = new ArrayList<>();
+        List<Throwable> fatal = new CopyOnWriteArrayList<>();
+        new MigrationSteps(
+                        MigrateArguments.parse(List.of("back", file)),
+                        ConfigLoader.load(new String[] {file}, systemProperties())
+                                .config(),
+                        () -> false,
+                        output::add)
+                .goBack((reason, cause) -> fatal.add(new IllegalStateException(reason, cause)));
+        assertThat(fatal).isEmpty();
+        return String.join("\n", output);
     }
 
-    /** Runs a step of the migration, which must succeed. */
+    /** Returns the system properties that a step has as a process. */
+    private Properties systemProperties() {
+        Properties properties = new Properties();
+        for (String word : paddock.toolCommand(List.of())) {
+            if (word.startsWith("-D")) {
+                String[] parts = word.substring(2).split("=", 2);
+                properties.setProperty(parts[0], parts[1]);
+            }
+        }
+        return properties;
+    }
+
+    /** Runs a step of the migration as a process, which must succeed. */
     void migrate(String step, String... options) throws IOException, InterruptedException {
         List<String> program = new ArrayList<>(List.of("io.paddock.server.tool.MigrateMain", step));
         program.addAll(List.of(options));

@@ -1,7 +1,9 @@
 package io.paddock.cluster.migration;
 
 import static io.paddock.cluster.migration.Machine.TIMEOUT;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.packages.Installation;
@@ -60,6 +62,8 @@ final class MigratePageTest {
                     followUp(site, command.group(2));
                     applications.check(command.group(1));
                 }
+                assertThat(site.machines().stream().filter(MigratePageTest::hasWarmedUp))
+                        .containsExactly(site.machines().get(0));
             } finally {
                 for (Machine machine : site.machines()) {
                     installation.run(
@@ -95,13 +99,22 @@ final class MigratePageTest {
         });
     }
 
+    private static boolean hasWarmedUp(Machine machine) {
+        return contentOf(machine.paddock().dataFolder().resolve("paddock.log").toFile(), UTF_8)
+                .contains("trying the switch with empty servers");
+    }
+
     private ChildCommand.Result run(String command) throws IOException, InterruptedException {
+        return run(command, Site.NO_WARM_UP);
+    }
+
+    private ChildCommand.Result run(String command, String option) throws IOException, InterruptedException {
         return ChildCommand.run(List.of(
                 "env",
                 "--chdir=" + installation.home(),
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "PADDOCK_HEAP=128m",
-                "SERVER_JVMFLAGS=" + Site.SCRIPT_OPTIONS,
+                "SERVER_JVMFLAGS=" + Site.SCRIPT_OPTIONS + " " + option,
                 "bash",
                 "-c",
                 command));
@@ -127,7 +140,8 @@ final class MigratePageTest {
         for (Machine machine : site.machines()) {
             String command = line.replace(CONFIG, machine.paddock().config().toString())
                     .replace(STOP, "kill " + machine.zooKeeper().pid());
-            runs.add(() -> run(command));
+            // The machines are alike, so one runs the warm-up.
+            runs.add(() -> run(command, machine.paddock().id() == 1 ? "" : Site.NO_WARM_UP));
         }
         ExecutorService terminals = Executors.newFixedThreadPool(runs.size());
         try {

@@ -155,7 +155,7 @@ final class Operator {
                 "env",
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "PADDOCK_HEAP=256m",
-                "SERVER_JVMFLAGS=" + Site.SCRIPT_OPTIONS + " -Djute.maxbuffer=4000000",
+                "SERVER_JVMFLAGS=" + Site.SCRIPT_OPTIONS + " " + Site.NO_WARM_UP + " -Djute.maxbuffer=4000000",
                 home.resolve("bin/migrate.sh").toString()));
         command.addAll(List.of(words));
         command.add(machine.paddock().config().toString());

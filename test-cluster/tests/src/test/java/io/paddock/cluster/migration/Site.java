@@ -22,8 +22,14 @@ final class Site {
 
     static final int SNAP_COUNT = 100;
 
+    /** The warm-up only shortens the pause, and costs more than the cutover. {@link MigratePageTest} runs it. */
+    static final String NO_WARM_UP = "-Dio.paddock.skipMigrationWarmUp=true";
+
+    /** Most classes of a migration are in no class archive, so Java would verify them at each start. */
+    static final String NO_VERIFICATION = "-XX:-BytecodeVerificationRemote";
+
     /** Makes the JVMs that the scripts start cheap. */
-    static final String SCRIPT_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5";
+    static final String SCRIPT_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 " + NO_VERIFICATION;
 
     /** The verdict of {@code back}. It runs neither a Java nor a jar that the build machine shares between users. */
     static final String LOAD_PROOF = "Proved: ZooKeeper's Java and jars load|Not proved: .* another user can change";
@@ -50,6 +56,8 @@ final class Site {
                 .withConfig("autopurge.purgeInterval", "1")
                 .withJvmArgument("-Dzookeeper.snapCount=" + SNAP_COUNT)
                 .withJvmArgument("-Dzookeeper.preAllocSize=64")
+                .withJvmArgument(NO_WARM_UP)
+                .withJvmArgument(NO_VERIFICATION)
                 .withConfig("extendedTypesEnabled", "true")
                 .withConfig("enforceQuota", "true")
                 // ZooKeeper reads only the option, and the steps of the migration get only the line.
@@ -112,7 +120,7 @@ final class Site {
     /** Starts these ZooKeepers and waits until they serve. */
     void startZooKeepers(List<Machine> some) throws IOException, InterruptedException {
         for (Machine machine : some) {
-            machine.zooKeeper().start();
+            machine.startZooKeeper();
         }
         for (Machine machine : some) {
             machine.zooKeeper().awaitServing(Deadline.in(TIMEOUT));

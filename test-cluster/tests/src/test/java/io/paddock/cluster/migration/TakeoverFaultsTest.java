@@ -52,7 +52,7 @@ final class TakeoverFaultsTest {
             applications.check("switched-on-two", site.allExcept(down));
 
             // The machine boots, and nothing has disabled its ZooKeeper.
-            down.zooKeeper().start();
+            down.startZooKeeper();
             down.startPaddock();
             down.awaitCaughtUp();
             applications.bank().awaitTransfers();
@@ -136,7 +136,7 @@ final class TakeoverFaultsTest {
     private void goBack() throws Exception {
         List<Machine> order = shuffled(site.machines());
         order.get(0).goBack();
-        order.get(0).zooKeeper().start();
+        order.get(0).startZooKeeper();
         applications.bank().awaitTransfers();
         for (Machine machine : order.subList(1, 3)) {
             applications.bank().hurry();
@@ -179,7 +179,7 @@ final class TakeoverFaultsTest {
     private static void stopUnderSupervisor(Machine machine) throws Exception {
         ServerProcess zooKeeper = machine.zooKeeper();
         zooKeeper.kill9();
-        zooKeeper.start();
+        machine.startZooKeeper();
         Deadline.in(TIMEOUT)
                 .await(
                         zooKeeper + " exits or serves",
