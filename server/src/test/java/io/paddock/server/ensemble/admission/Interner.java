@@ -20,4 +20,11 @@ final class Interner {
                     return first;
                 });
     }
+
+    /** Like {@link #of}, and faster for a value that was just created and knows its hash code. */
+    @SuppressWarnings("unchecked") // Equal values have the same class.
+    <T> T ofNew(T value) {
+        Object known = byValue.putIfAbsent(value, value);
+        return known == null ? value : (T) known;
+    }
 }

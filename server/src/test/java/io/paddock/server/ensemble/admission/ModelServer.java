@@ -58,6 +58,11 @@ final class ModelServer {
     /** All fields, with one object for equal values. So comparisons need not look inside them. */
     private List<Object> identity = List.of();
 
+    /** Until it is canonical, the server of which it is a changed copy. */
+    private ModelServer origin = this;
+    /** The interner that has all its fields. A foreign server comes from a scenario with another one. */
+    private Optional<Interner> internedBy = Optional.empty();
+
     private int hash;
     private Optional<ServerReport> report = Optional.empty();
     private final Map<Integer, PeerAnswer> answers = new TreeMap<>();
@@ -89,6 +94,7 @@ final class ModelServer {
 
     ModelServer edited(Consumer<ModelServer> change) {
         ModelServer next = new ModelServer(settings);
+        next.origin = this;
         next.takeDiskOf(this);
         next.starts = starts;
         next.losses = losses;
@@ -241,15 +247,19 @@ final class ModelServer {
 
     /** Ends the changes, and returns the one object that stands for all equal servers. */
     ModelServer canonical(Interner interner) {
-        settings = interner.of(settings);
-        stored = interner.of(stored);
-        log = interner.of(log);
-        store = interner.of(store);
-        forced = interner.of(forced);
-        state = interner.of(state);
+        settings = interned(settings, origin.settings, interner);
+        stored = interned(stored, origin.stored, interner);
+        log = interned(log, origin.log, interner);
+        store = interned(store, origin.store, interner);
+        forced = interned(forced, origin.forced, interner);
+        state = interned(state, origin.state, interner);
         // The rule does not read it again.
-        diskAtStart = interner.of(
-                state.phase().takesPart() && stored.log() == LogContent.ENTRIES ? LocalFacts.Disk.EMPTY : diskAtStart);
+        diskAtStart = interned(
+                state.phase().takesPart() && stored.log() == LogContent.ENTRIES ? LocalFacts.Disk.EMPTY : diskAtStart,
+                origin.diskAtStart,
+                interner);
+        origin = this;
+        internedBy = Optional.of(interner);
         identity = List.of(
                 starts,
                 losses,
@@ -279,12 +289,18 @@ final class ModelServer {
                             hash + (part instanceof Record ? System.identityHashCode(part) : part.hashCode()), 13)
                     * 0x9E3779B1;
         }
-        return interner.of(this);
+        return interner.ofNew(this);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // An equal value may be another object.
+    private <T> T interned(T value, T ofOrigin, Interner interner) {
+        boolean isInterned = value == ofOrigin && origin.internedBy.isPresent() && origin.internedBy.get() == interner;
+        return isInterned ? value : interner.of(value);
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof ModelServer that && identity.equals(that.identity);
+        return other instanceof ModelServer that && hash == that.hash && identity.equals(that.identity);
     }
 
     @Override

@@ -7,10 +7,8 @@ import io.paddock.server.ensemble.admission.Oracle.Limit;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -26,7 +24,9 @@ final class Search {
     private final List<Event> events;
     private final List<Visit> visits = new ArrayList<>();
     private final Map<ModelWorld, List<Integer>> spentAt = new HashMap<>();
-    private final Set<ModelWorld> live = new HashSet<>();
+    /** The states from which the fair run comes to rest, and how it goes on from each. */
+    private final Map<ModelWorld, FairMove> live = new HashMap<>();
+
     private final Set<Limit> limits = EnumSet.noneOf(Limit.class);
     /** The moves after the current visit, for the trace. */
     private final List<Move> tail = new ArrayList<>();
@@ -35,6 +35,13 @@ final class Search {
 
     /** A state, with one bit for each event that has happened. */
     private record Visit(ModelWorld world, int spent, int parent, Move move) {}
+
+    /**
+     * The first move of the protocol that changes a state.
+     *
+     * @param place its place in {@link Move#ofProtocol}, or the number of moves if none changes the state
+     */
+    private record FairMove(int place, ModelWorld next) {}
 
     /** The number of states, and the limits that some run has exceeded. */
     record Result(int states, Set<Limit> limits) {}
@@ -76,7 +83,7 @@ final class Search {
     private void expand(int at) {
         ModelWorld world = visits.get(at).world();
         int spent = visits.get(at).spent();
-        Move.ofProtocol(world).forEach(move -> follow(at, move, spent));
+        followProtocol(at);
         for (ModelServer server : world.servers()) {
             if (server.status == Status.DOWN) {
                 follow(
@@ -95,6 +102,18 @@ final class Search {
                 }
             }
         }
+    }
+
+    /** Does not compute the moves again that a fair run has made from this state. */
+    private void followProtocol(int at) {
+        Visit from = visits.get(at);
+        List<Move> moves = Move.ofProtocol(from.world());
+        FairMove fair = live.get(from.world());
+        int place = fair == null ? 0 : fair.place();
+        if (fair != null && place < moves.size()) {
+            visit(new Visit(fair.next(), from.spent(), at, moves.get(place++)));
+        }
+        moves.subList(place, moves.size()).forEach(move -> follow(at, move, from.spent()));
     }
 
     private void follow(int at, Move move, int spent) {
@@ -119,32 +138,34 @@ final class Search {
 
     /** A run that comes to rest is fair, because no move is left out at its end. */
     private ModelWorld settle(ModelWorld start) {
-        List<ModelWorld> run = new ArrayList<>();
+        Map<ModelWorld, FairMove> run = new HashMap<>();
         ModelWorld world = start;
-        while (!live.contains(world)) {
-            run.add(world);
-            Oracle.require(run.size() < FAIR_MOVES_MAX, 2, "the servers never come to rest");
-            Optional<ModelWorld> next = firstChange(world);
-            if (next.isEmpty()) {
+        for (int length = 1; !live.containsKey(world); length++) {
+            Oracle.require(length < FAIR_MOVES_MAX, 2, "the servers never come to rest");
+            FairMove move = firstChange(world);
+            run.put(world, move);
+            if (move.next().equals(world)) {
                 world.oracle().settled();
                 break;
             }
-            world = next.get();
+            world = move.next();
         }
-        live.addAll(run);
+        live.putAll(run);
         return world;
     }
 
-    private Optional<ModelWorld> firstChange(ModelWorld world) {
-        for (Move move : Move.ofProtocol(world)) {
+    private FairMove firstChange(ModelWorld world) {
+        List<Move> moves = Move.ofProtocol(world);
+        for (int place = 0; place < moves.size(); place++) {
+            Move move = moves.get(place);
             tail.add(move);
             ModelWorld next = move.after(world);
             if (!next.equals(world)) {
-                return Optional.of(next);
+                return new FairMove(place, next);
             }
             tail.remove(tail.size() - 1);
         }
-        return Optional.empty();
+        return new FairMove(moves.size(), world);
     }
 
     private String trace(int end) {
