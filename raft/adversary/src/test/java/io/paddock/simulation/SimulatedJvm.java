@@ -14,14 +14,14 @@ final class SimulatedJvm implements Machine {
     private final Simulation simulation;
     private final Agenda agenda;
     private final Locks locks;
-    private final Map<Thread, SimulatedThread> threads;
+    private final Map<Long, SimulatedThread> threads;
     private final UnaryOperator<Object> copier;
 
     SimulatedJvm(
             Simulation simulation,
             Agenda agenda,
             Locks locks,
-            Map<Thread, SimulatedThread> threads,
+            Map<Long, SimulatedThread> threads,
             UnaryOperator<Object> copier) {
         this.simulation = simulation;
         this.agenda = agenda;
@@ -118,7 +118,7 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public void unpark(Thread thread) {
-        SimulatedThread known = threads.get(thread);
+        SimulatedThread known = threads.get(thread.getId());
         if (known != null) {
             known.hasPermit = true;
             if (known.state == State.PARKED) {
@@ -131,7 +131,7 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public void begin(Thread thread) {
-        SimulatedThread known = threads.get(thread);
+        SimulatedThread known = threads.get(thread.getId());
         // Also if it has the turn already: it may have got it only to be killed.
         if (known != null && !known.hasBegun) {
             known.hasBegun = true;
@@ -166,7 +166,7 @@ final class SimulatedJvm implements Machine {
     public void join(Thread thread, long nanos) throws InterruptedException {
         simulation.checkAlive();
         simulation.throwIfInterrupted();
-        if (threads.containsKey(thread)) {
+        if (threads.containsKey(thread.getId())) {
             SimulatedThread self = simulation.current();
             locks.tryEnter(thread, self, 1);
             locks.await(thread, self);
@@ -179,7 +179,7 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public void interrupt(Thread thread) {
-        SimulatedThread known = threads.get(thread);
+        SimulatedThread known = threads.get(thread.getId());
         if (known != null) {
             known.isInterrupted = true;
             if (known.state != State.ENTERING) {
@@ -190,7 +190,7 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public boolean isInterrupted(Thread thread, boolean isCleared) {
-        SimulatedThread known = threads.get(thread);
+        SimulatedThread known = threads.get(thread.getId());
         boolean was = known != null && known.isInterrupted;
         if (isCleared && was) {
             known.isInterrupted = false;
@@ -200,12 +200,12 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public boolean isAlive(Thread thread) {
-        return threads.containsKey(thread);
+        return threads.containsKey(thread.getId());
     }
 
     @Override
     public Thread.State stateOf(Thread thread) {
-        SimulatedThread known = threads.get(thread);
+        SimulatedThread known = threads.get(thread.getId());
         if (known == null) {
             return thread.getState();
         }

@@ -33,7 +33,9 @@ public final class Simulation {
     private final Agenda agenda = new Agenda();
     private final Locks locks;
     private final List<SimulatedThread> runnable = new ArrayList<>();
-    private final Map<Thread, SimulatedThread> threads = new ConcurrentHashMap<>();
+    /** By the id of the thread, because all threads have the same hash code here. */
+    private final Map<Long, SimulatedThread> threads = new ConcurrentHashMap<>();
+
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private SimulatedThread current;
     private SimulatedThread killer;
@@ -122,7 +124,7 @@ public final class Simulation {
     private SimulatedThread register(Thread thread, SimulatedProcess process) {
         ThreadSeeds.set(thread, random.nextLong());
         SimulatedThread known = new SimulatedThread(thread, process);
-        threads.put(thread, known);
+        threads.put(thread.getId(), known);
         process.threads.add(known);
         return known;
     }
@@ -357,7 +359,7 @@ public final class Simulation {
     void leave() {
         SimulatedThread self = current;
         self.state = State.ENDED;
-        threads.remove(self.thread);
+        threads.remove(self.thread.getId());
         self.process.threads.remove(self);
         if (self.isKilled) {
             Turn.pass(killer.thread);
@@ -410,7 +412,7 @@ public final class Simulation {
 
     /** Whether the caller was interrupted. */
     public boolean isInterrupted() {
-        SimulatedThread known = threads.get(Thread.currentThread());
+        SimulatedThread known = threads.get(Thread.currentThread().getId());
         return known != null && known.isInterrupted;
     }
 

@@ -20,7 +20,10 @@ public final class Timeline {
     private static Timeline inUse;
 
     private final Simulation simulation;
-    private final Deque<String> lines = new ArrayDeque<>();
+    private final Deque<Line> lines = new ArrayDeque<>();
+
+    /** It is formatted only when it is printed, which few are. */
+    private record Line(long nanos, String who, String what) {}
 
     /** Creates the log to which all loggers write from now on. */
     @SuppressWarnings("StaticAssignmentInConstructor")
@@ -34,12 +37,15 @@ public final class Timeline {
         if (lines.size() == LINES_MAX) {
             lines.removeFirst();
         }
-        lines.add(String.format(Locale.ROOT, "%10.6f  %-10s  %s", simulation.now() / NANOS_PER_S, who, what));
+        lines.add(new Line(simulation.now(), who, what));
     }
 
     /** Passes all lines to {@code printer}, oldest first. */
     public void print(Consumer<String> printer) {
-        lines.forEach(printer);
+        for (Line line : lines) {
+            printer.accept(String.format(
+                    Locale.ROOT, "%10.6f  %-10s  %s", line.nanos() / NANOS_PER_S, line.who(), line.what()));
+        }
     }
 
     /** Replaces {@link org.slf4j.LoggerFactory}. */

@@ -355,9 +355,15 @@ final class Ledger {
     }
 
     private boolean isOnPath(Store earlier, Store later) {
-        return pathTo(later)
-                .takeWhile(entry -> entry.index() >= earlier.position().index())
-                .anyMatch(entry -> entry.after().equals(earlier));
+        long index = earlier.position().index();
+        Applied entry = byState.get(later);
+        while (entry != null && entry.index() >= index) {
+            if (entry.index() == index && entry.after().equals(earlier)) {
+                return true;
+            }
+            entry = byState.get(entry.before());
+        }
+        return false;
     }
 
     private boolean isRolledBack(Applied entry) {
