@@ -7,10 +7,12 @@ import io.paddock.cluster.script.Script;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,25 +27,21 @@ final class GoldenScriptTest {
     private static final String NEEDS_FRESH_SERVER = "# fresh";
     private static final String NEEDS_SETTING = "# with ";
 
-    private static Contestant zookeeper;
-    private static Contestant paddock;
-
-    @BeforeAll
-    static void start() throws IOException, InterruptedException {
-        zookeeper = Contestant.fresh(ServerKind.ZOOKEEPER, 1, List.of());
-        paddock = Contestant.fresh(ServerKind.PADDOCK, 1, List.of());
-    }
+    private static final Map<ServerKind, Contestant> RUNNING = new EnumMap<>(ServerKind.class);
 
     @AfterAll
     static void stop() throws IOException {
-        zookeeper.close();
-        paddock.close();
+        for (Contestant contestant : RUNNING.values()) {
+            contestant.close();
+        }
     }
 
     @ParameterizedTest
     @MethodSource("names")
+    @Tag("surface")
+    @Tag("release")
     void zookeeperGivesTheRecordedAnswers(String name) throws IOException, InterruptedException {
-        String transcript = transcript(name, ServerKind.ZOOKEEPER, zookeeper);
+        String transcript = transcript(name, ServerKind.ZOOKEEPER);
 
         Path expected = FOLDER.resolve(name + EXPECTED);
         if (Boolean.getBoolean("golden.rewrite")) {
@@ -55,16 +53,14 @@ final class GoldenScriptTest {
     @ParameterizedTest
     @MethodSource("names")
     void paddockGivesTheRecordedAnswers(String name) throws IOException, InterruptedException {
-        assertThat(transcript(name, ServerKind.PADDOCK, paddock))
-                .isEqualTo(Files.readString(FOLDER.resolve(name + EXPECTED)));
+        assertThat(transcript(name, ServerKind.PADDOCK)).isEqualTo(Files.readString(FOLDER.resolve(name + EXPECTED)));
     }
 
     /**
      * The first line of a script may request a server without history, or a separate server with an additional JVM
      * argument.
      */
-    private static String transcript(String name, ServerKind kind, Contestant usual)
-            throws IOException, InterruptedException {
+    private static String transcript(String name, ServerKind kind) throws IOException, InterruptedException {
         String text = Files.readString(FOLDER.resolve(name + SCRIPT));
         if (text.startsWith(NEEDS_SETTING)) {
             String setting = text.lines().findFirst().orElseThrow().substring(NEEDS_SETTING.length());
@@ -72,7 +68,11 @@ final class GoldenScriptTest {
                 return transcript(name, text, special);
             }
         }
-        if (text.startsWith(NEEDS_FRESH_SERVER)) {
+        Contestant usual = RUNNING.get(kind);
+        if (usual == null) {
+            usual = Contestant.fresh(kind, 1, List.of());
+            RUNNING.put(kind, usual);
+        } else if (text.startsWith(NEEDS_FRESH_SERVER)) {
             usual.renew();
         }
         return transcript(name, text, usual);

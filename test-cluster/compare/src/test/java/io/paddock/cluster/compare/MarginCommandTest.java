@@ -9,13 +9,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures the margins of locks with real ensembles. A short tick keeps the sessions short. */
+/** Measures the margins of both systems with the command. {@code LockMarginsTest} checks those of Paddock in CI. */
 @Tag("surface")
+@Tag("release")
+@Tag("timed")
 final class MarginCommandTest {
     @TempDir
     private Path directory;
 
-    /** A busy machine may keep a scenario from its situation, but must never cause a violation. */
+    /** A short tick keeps the sessions short. A recovery may take twice the 10 s that {@code bin/soak} allows by default. */
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void paddockWarnsEachHolderBeforeTheNextClientHasTheLock() throws Exception {
@@ -27,11 +29,11 @@ final class MarginCommandTest {
                 "--sync-limit",
                 5,
                 "--recovery",
-                300,
+                20,
                 "--report",
                 directory);
 
-        assertThat(run.status()).as(run.output()).isIn(0, 3);
+        assertThat(run.status()).as(run.output()).isZero();
         assertThat(run.output())
                 .contains("[ 5/5] ", "violation: 0")
                 .containsPattern("system +1 s +2.5 s +7.5 s\n")

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Checks that the comparison finds a planted defect. Both servers are real; a proxy adds the defect. */
 @Tag("surface")
+@Tag("release")
 final class PlantedDifferenceTest {
     @RegisterExtension
     static final EnsembleExtension LEFT = new EnsembleExtension(Contestant.settings(ServerKind.ZOOKEEPER, 1));

@@ -24,10 +24,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Runs the command with real ensembles. Long ticks and limits keep a busy machine from changing the leader. */
+/** Runs the command with real ensembles. A scenario that is "not reached" fails its test. */
 @Tag("surface")
+@Tag("timed")
 final class ScenarioCommandTest {
-    private static final String STEADY = " --tick-time 8000 --recovery 300";
+    /** Twice the 10 s that {@code bin/soak} allows by default, at the same tick. */
+    private static final String RECOVERY = " --recovery 20";
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
@@ -35,8 +37,18 @@ final class ScenarioCommandTest {
     private Path directory;
 
     @Test
+    void bothSystemsKeepTheirGuaranteesWhenTheLeaderIsKilled() throws Exception {
+        int status = run("--scenarios leader-killed" + RECOVERY);
+
+        assertThat(status).as(output()).isZero();
+        assertThat(output()).contains("violation: 0", "Both systems kept their guarantees", " restart ");
+    }
+
+    /** The long tick and sync limit keep the old leader answering after the election. */
+    @Test
+    @Tag("release")
     void aPlantedBugIsAViolationAndZooKeeperIsJudgedByItsOwnGuarantees() throws Exception {
-        int status = run("--scenarios deposed-leader --plant stale-sync --sync-limit 20" + STEADY);
+        int status = run("--scenarios deposed-leader --plant stale-sync --sync-limit 20 --tick-time 8000");
 
         assertThat(status).as(output()).isEqualTo(1);
         assertThat(output())
@@ -49,26 +61,25 @@ final class ScenarioCommandTest {
         }
     }
 
-    /**
-     * A busy machine may keep a scenario from its situation, but must never cause a violation. {@link MarginCommandTest} runs the
-     * other scenarios.
-     */
+    /** {@link MarginCommandTest} runs the other scenarios. */
     @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @Tag("release")
     void noScenarioOrScheduleShowsAViolationOfEitherSystem() throws Exception {
         String names = Scenario.GENERAL.stream().map(Scenario::name).collect(Collectors.joining(","));
 
-        int status = run("--scenarios " + names + " --schedules 1 --recovery 300");
+        int status = run("--scenarios " + names + " --schedules 1" + RECOVERY);
 
-        assertThat(status).as(output()).isIn(0, 3);
+        assertThat(status).as(output()).isZero();
         assertThat(output()).contains("violation: 0", "\nsame: ", "Both systems kept their guarantees", " restart ");
     }
 
     @Test
+    @Tag("release")
     void zooKeeperCanBeComparedWithItself() throws Exception {
-        int status = run("--scenarios leader-killed --recovery 300 --right zookeeper");
+        int status = run("--scenarios leader-killed --right zookeeper" + RECOVERY);
 
-        assertThat(status).as(output()).isIn(0, 3);
+        assertThat(status).as(output()).isZero();
         assertThat(output()).contains("ZooKeeper A", "ZooKeeper B", "violation: 0");
     }
 

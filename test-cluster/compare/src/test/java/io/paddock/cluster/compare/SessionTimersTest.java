@@ -1,7 +1,6 @@
 package io.paddock.cluster.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
@@ -14,45 +13,53 @@ import io.paddock.cluster.wire.Requests;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Detail 10 in the numbering of the golden scripts. It is a test of its own because no script can express its waiting
  * times.
  */
+@Tag("timed")
 final class SessionTimersTest {
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(3);
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration UNTIL_KILL = Duration.ofSeconds(10);
     private static final String SIGN = "/sign";
     private static final int EPHEMERAL = 1;
     private static final int NO_NODE = -101;
 
-    @ParameterizedTest
-    @EnumSource(ServerKind.class)
-    void aNewLeaderGivesEverySessionItsWholeTimeoutAgain(ServerKind kind) throws IOException, InterruptedException {
+    @Test
+    void aNewLeaderGivesEverySessionItsWholeTimeoutAgain() throws IOException, InterruptedException {
+        assertThatTheTimeoutRestarts(ServerKind.PADDOCK);
+    }
+
+    @Test
+    @Tag("surface")
+    @Tag("release")
+    void zooKeepersNewLeaderDoesTheSame() throws IOException, InterruptedException {
+        assertThatTheTimeoutRestarts(ServerKind.ZOOKEEPER);
+    }
+
+    /**
+     * The leader dies after 10 s of the session's 15 s. Without a new timeout, the session would be gone after 19 s. With
+     * one, it lasts until at least 25 s.
+     */
+    private static void assertThatTheTimeoutRestarts(ServerKind kind) throws IOException, InterruptedException {
         try (LocalEnsemble ensemble = LocalEnsemble.start(Contestant.settings(kind, 3))) {
             ServerProcess oldLeader = ensemble.awaitLeader(WAIT_LIMIT);
-            Deadline half = Deadline.in(TIMEOUT.dividedBy(2));
-            Deadline first = Deadline.in(TIMEOUT);
             HandshakeReply session = abandonedSession(oldLeader);
+            Deadline kill = Deadline.in(UNTIL_KILL);
             Deadline over = Deadline.in(TIMEOUT.plusMillis(2L * Contestant.TICK_MS));
-            soon().await("half of the time-out has passed", half::hasPassed);
 
-            Deadline second = Deadline.in(TIMEOUT);
+            soon().await("two thirds of the timeout have passed", kill::hasPassed);
             oldLeader.kill9();
-            boolean wasInTime = !first.hasPassed();
             ServerProcess newLeader = ensemble.awaitLeader(WAIT_LIMIT);
             soon().await("for the old leader the session would be over", over::hasPassed);
 
             try (RawClient other = RawClient.openSession(newLeader.address(), (int) WAIT_LIMIT.toMillis())) {
-                boolean isThere = !isGone(other);
-                boolean isAccepted = isAccepted(session, newLeader);
-                assumeTrue(
-                        (isThere && isAccepted) || (wasInTime && !second.hasPassed()),
-                        "the machine stalled for so long that the session may rightly have expired");
-                assertThat(isThere).as("its ephemeral is there").isTrue();
-                assertThat(isAccepted).as("it is accepted").isTrue();
+                assertThat(isGone(other)).as("its ephemeral is gone").isFalse();
+                assertThat(isAccepted(session, newLeader)).as("it is accepted").isTrue();
                 soon().await("the session is over in the end", () -> isGone(other));
             }
         }

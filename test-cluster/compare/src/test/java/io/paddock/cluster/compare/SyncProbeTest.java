@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("surface")
+@Tag("release")
 final class SyncProbeTest {
     @RegisterExtension
     static final EnsembleExtension SERVER = new EnsembleExtension(Contestant.settings(ServerKind.ZOOKEEPER, 1));
