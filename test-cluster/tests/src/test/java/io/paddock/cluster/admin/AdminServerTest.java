@@ -37,8 +37,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the answers of the HTTP admin server with those of a real ZooKeeper 3.9.7. */
 @Tag("surface")
@@ -110,30 +108,31 @@ final class AdminServerTest {
 
     @BeforeAll
     static void start() throws Exception {
-        for (ServerKind kind : ServerKind.values()) {
-            startWithPorts(kind, 3);
-            startWithPorts(kind, 1);
-            if (kind == ServerKind.PADDOCK) {
-                Deadline.in(TIMEOUT).await("metrics are available", AdminServerTest::hasMetrics);
-            }
-        }
+        startWithPorts(ServerKind.PADDOCK, 3);
+        startWithPorts(ServerKind.PADDOCK, 1);
+        Deadline.in(TIMEOUT).await("metrics are available", AdminServerTest::hasMetrics);
+        startWithPorts(ServerKind.ZOOKEEPER, 1);
         for (LocalEnsemble ensemble : ENSEMBLES) {
-            ensemble.awaitServing();
-            ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
-            ServerKind kind = ensemble.settings().kind();
-            if (ensemble.settings().size() == 1) {
-                note(Part.STANDALONE, kind, leader);
-            } else {
-                ensemble.awaitConfiguration();
-                note(Part.LEADER, kind, leader);
-                note(Part.FOLLOWER, kind, ensemble.server(leader.id() == 1 ? 2 : 1));
-            }
+            noteTheParts(ensemble);
+        }
+    }
+
+    private static void noteTheParts(LocalEnsemble ensemble) throws IOException, InterruptedException {
+        ensemble.awaitServing();
+        ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
+        ServerKind kind = ensemble.settings().kind();
+        if (ensemble.settings().size() == 1) {
+            note(Part.STANDALONE, kind, leader);
+        } else {
+            ensemble.awaitConfiguration();
+            note(Part.LEADER, kind, leader);
+            note(Part.FOLLOWER, kind, ensemble.server(leader.id() == 1 ? 2 : 1));
         }
     }
 
     private static void startWithPorts(ServerKind kind, int size) throws IOException {
         LocalEnsemble ensemble = LocalEnsemble.prepare(
-                EnsembleSettings.of(kind, size).withSteadyLeader().withConfig("admin.enableServer", "true"));
+                EnsembleSettings.of(kind, size).embedded().withSteadyLeader().withConfig("admin.enableServer", "true"));
         ENSEMBLES.add(ensemble);
         for (ServerProcess server : ensemble.servers()) {
             int port = FreePorts.next();
@@ -176,9 +175,22 @@ final class AdminServerTest {
         ENSEMBLES.forEach(LocalEnsemble::close);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void everyAnswerHasTheFieldsOfZooKeeper(Part part) throws Exception {
+    @Test
+    void everyAnswerHasTheFieldsOfZooKeeper() throws Exception {
+        compareTheFields(Part.STANDALONE);
+    }
+
+    @Test
+    @Tag("release")
+    void theAnswersOfALeaderAndAFollowerHaveTheFieldsOfZooKeeper() throws Exception {
+        startWithPorts(ServerKind.ZOOKEEPER, 3);
+        noteTheParts(ENSEMBLES.get(ENSEMBLES.size() - 1));
+
+        compareTheFields(Part.LEADER);
+        compareTheFields(Part.FOLLOWER);
+    }
+
+    private static void compareTheFields(Part part) throws Exception {
         String paddock = shapesWhileAClientWorks(SERVERS.get(part).get(ServerKind.PADDOCK));
         String zookeeper = shapesWhileAClientWorks(SERVERS.get(part).get(ServerKind.ZOOKEEPER));
 
@@ -287,6 +299,7 @@ final class AdminServerTest {
 
     /** A rule whose metric does not exist would never fire. */
     @Test
+    @Tag("release")
     void theAlertRulesAndTheDashboardFindTheirMetrics(@TempDir Path folder) throws Exception {
         Clients.require("Prometheus", List.of(Prometheus.program(), "--version"));
         try (Prometheus prometheus =
@@ -317,6 +330,7 @@ final class AdminServerTest {
     }
 
     @Test
+    @Tag("release")
     void alertsFireWhenPodsAreGoneOrCertificatesExpire() throws Exception {
         String promtool =
                 Path.of(Prometheus.program()).resolveSibling("promtool").toString();
@@ -350,6 +364,7 @@ final class AdminServerTest {
 
     /** Monitoring must get an answer even while a new server waits for its ensemble. */
     @Test
+    @Tag("release")
     void aServerThatDoesNotServeYetAnswersAsZooKeeper() throws Exception {
         String paddock = shapesOfAFirstServer(ServerKind.PADDOCK);
         String zookeeper = shapesOfAFirstServer(ServerKind.ZOOKEEPER);

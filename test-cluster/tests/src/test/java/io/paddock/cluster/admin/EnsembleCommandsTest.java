@@ -21,9 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The AdminServer's commands on two voters and an observer, and their settings. */
 final class EnsembleCommandsTest {
@@ -87,10 +86,20 @@ final class EnsembleCommandsTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theLeaderListsItsObservers(ServerKind kind) throws Exception {
-        try (AdminEnsemble ensemble = new AdminEnsemble(settings(kind))) {
+    @Test
+    void theLeaderListsItsObservers() throws Exception {
+        checkTheListOfObservers(ServerKind.PADDOCK);
+    }
+
+    @Test
+    @Tag("surface")
+    @Tag("release")
+    void zooKeepersLeaderListsItsObserversAlike() throws Exception {
+        checkTheListOfObservers(ServerKind.ZOOKEEPER);
+    }
+
+    private static void checkTheListOfObservers(ServerKind kind) throws Exception {
+        try (AdminEnsemble ensemble = new AdminEnsemble(settings(kind).embedded())) {
             ensemble.start();
             for (int i = 0; i < 10; i++) {
                 create(ensemble, "/n" + i);
@@ -120,10 +129,21 @@ final class EnsembleCommandsTest {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void settingsDisableACommandOrLimitItsRate(ServerKind kind) throws Exception {
+    @Test
+    void settingsDisableACommandOrLimitItsRate() throws Exception {
+        checkTheSettings(ServerKind.PADDOCK);
+    }
+
+    @Test
+    @Tag("surface")
+    @Tag("release")
+    void theSameSettingsDisableOrLimitZooKeepersCommands() throws Exception {
+        checkTheSettings(ServerKind.ZOOKEEPER);
+    }
+
+    private static void checkTheSettings(ServerKind kind) throws Exception {
         try (AdminEnsemble ensemble = new AdminEnsemble(EnsembleSettings.of(kind, 1)
+                .embedded()
                 .withConfig("admin.restore.enabled", "false")
                 .withConfig("admin.rateLimiterIntervalInMS", "2000000000"))) {
             ensemble.start();
@@ -139,7 +159,7 @@ final class EnsembleCommandsTest {
     @Test
     void anOpenTreeMakesNoOperatorIfThePortsNameDifferentHosts() throws Exception {
         try (AdminEnsemble ensemble = new AdminEnsemble(
-                EnsembleSettings.of(ServerKind.PADDOCK, 1).withConfig("clientPortAddress", "localhost"))) {
+                EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded().withConfig("clientPortAddress", "localhost"))) {
             ensemble.start();
 
             json(403, send(ensemble.request(1, "snapshot", "ip")).join());

@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * The first server of a new ensemble runs before the others, as when a script starts each server only once the previous
@@ -38,9 +38,19 @@ final class FirstServerTest {
         return frame;
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void aServerThatWaitsForItsEnsembleAnswersRuokAndDoesNotServe(ServerKind kind) throws Exception {
+    @Test
+    void aServerThatWaitsForItsEnsembleAnswersRuokAndDoesNotServe() throws Exception {
+        checkTheFirstServer(ServerKind.PADDOCK);
+    }
+
+    @Test
+    @Tag("surface")
+    @Tag("release")
+    void aWaitingZooKeeperAnswersAlike() throws Exception {
+        checkTheFirstServer(ServerKind.ZOOKEEPER);
+    }
+
+    private static void checkTheFirstServer(ServerKind kind) throws Exception {
         try (LocalEnsemble ensemble =
                 LocalEnsemble.prepare(EnsembleSettings.of(kind, 3).embedded())) {
             ServerProcess first = ensemble.server(1);

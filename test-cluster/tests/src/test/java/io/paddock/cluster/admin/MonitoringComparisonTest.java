@@ -7,6 +7,8 @@ import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.ensemble.SharedEnsembles;
+import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.shell.Shell;
 import java.io.IOException;
@@ -14,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,11 +27,9 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.assertj.core.api.SoftAssertions;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -69,7 +68,10 @@ final class MonitoringComparisonTest {
     /** {@code stmk} with the default mask, 306. */
     private static final String USUAL_TRACE_MASK = "stmk\0\0\0\0\0\0\1" + "2";
 
-    private static final int ZOOKEEPER_TRIES = 5;
+    /** A line of {@code cons} for a session whose requests are all answered, and whose socket is read again. */
+    private static final Pattern IDLE_CONNECTION = Pattern.compile("\\[1]\\(queued=0,recved=(\\d+),sent=(\\d+),sid=");
+
+    private static final Pattern PACKETS = Pattern.compile("(?m)^(Received: |Sent: )(\\d+)");
 
     private static final List<String> COUNTED = List.of(
             "packets_received",
@@ -103,8 +105,8 @@ final class MonitoringComparisonTest {
             "learners",
             "synced_followers");
 
-    private static final Map<ServerKind, LocalEnsemble> ENSEMBLES = new EnumMap<>(ServerKind.class);
-    private static final Map<ServerKind, LocalEnsemble> ALONE = new EnumMap<>(ServerKind.class);
+    @RegisterExtension
+    private static final SharedEnsembles ENSEMBLES = new SharedEnsembles();
 
     /** The role of the server to ask. */
     enum Part {
@@ -118,41 +120,35 @@ final class MonitoringComparisonTest {
             this.role = role;
         }
 
-        ServerProcess of(ServerKind kind) throws InterruptedException {
-            LocalEnsemble ensemble = (this == STANDALONE ? ALONE : ENSEMBLES).get(kind);
-            return ensemble.awaitRole(role, TIMEOUT);
+        ServerProcess of(ServerKind kind) throws IOException, InterruptedException {
+            return ensemble(kind, this == STANDALONE ? 1 : 3).awaitRole(role, TIMEOUT);
         }
     }
 
-    @BeforeAll
-    static void start() throws IOException, InterruptedException {
-        for (ServerKind kind : ServerKind.values()) {
-            ENSEMBLES.put(kind, LocalEnsemble.start(settings(kind, 3)));
-            ALONE.put(kind, LocalEnsemble.start(settings(kind, 1)));
-            ENSEMBLES.get(kind).awaitLeader(TIMEOUT);
+    private static LocalEnsemble ensemble(ServerKind kind, int size) throws IOException, InterruptedException {
+        LocalEnsemble ensemble = ENSEMBLES.with(
+                EnsembleSettings.of(kind, size).embedded().withSteadyLeader().withConfig("enforceQuota", "true"));
+        if (size > 1) {
+            ensemble.awaitConfiguration();
         }
-        ENSEMBLES.get(ServerKind.PADDOCK).awaitConfiguration();
+        return ensemble;
     }
 
-    private static EnsembleSettings settings(ServerKind kind, int size) {
-        return EnsembleSettings.of(kind, size).withSteadyLeader().withConfig("enforceQuota", "true");
-    }
-
-    @AfterAll
-    static void stop() {
-        ENSEMBLES.values().forEach(LocalEnsemble::close);
-        ALONE.values().forEach(LocalEnsemble::close);
+    @Test
+    void everyFourLetterCommandAnswersWithZooKeepersText() throws Exception {
+        compareTheTexts(Part.STANDALONE);
     }
 
     @ParameterizedTest
-    @EnumSource
-    void everyFourLetterCommandAnswersWithZooKeepersText(Part part) throws Exception {
+    @EnumSource(names = {"LEADER", "FOLLOWER"})
+    @Tag("release")
+    void serversOfAnEnsembleAnswerWithZooKeepersTexts(Part part) throws Exception {
+        compareTheTexts(part);
+    }
+
+    private static void compareTheTexts(Part part) throws Exception {
         String paddock = wordsWhileAClientWorks(part.of(ServerKind.PADDOCK));
         String zookeeper = wordsWhileAClientWorks(part.of(ServerKind.ZOOKEEPER));
-        // ZooKeeper counts an answer after it has sent it, sometimes too late for the next command.
-        for (int i = 1; i < ZOOKEEPER_TRIES && !zookeeper.equals(paddock); i++) {
-            zookeeper = wordsWhileAClientWorks(part.of(ServerKind.ZOOKEEPER));
-        }
 
         assertThat(paddock).isEqualTo(zookeeper);
     }
@@ -161,8 +157,9 @@ final class MonitoringComparisonTest {
         StringBuilder answers = new StringBuilder();
         try (OfficialClient client = OfficialClient.connect(server.connectString(), TIMEOUT_MS)) {
             ZooKeeper zk = client.zookeeper();
+            awaitCountedReplies(server, 0);
             for (String word : WORDS.subList(0, 2)) {
-                answers.append(masked(server, word));
+                answers.append(masked(server, word, 0));
             }
             zk.create("/operator", new byte[10], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             zk.create("/operator/ephemeral", new byte[10], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
@@ -170,8 +167,9 @@ final class MonitoringComparisonTest {
             zk.exists("/operator/not-there", event -> {});
             zk.getChildren("/operator", event -> {});
             zk.setData("/operator", new byte[20], -1);
+            int polls = awaitCountedReplies(server, 1);
             for (String word : WORDS.subList(2, WORDS.size())) {
-                answers.append(masked(server, word));
+                answers.append(masked(server, word, polls));
             }
             zk.delete("/operator/ephemeral", -1);
             zk.delete("/operator", -1);
@@ -180,13 +178,54 @@ final class MonitoringComparisonTest {
         return answers.toString();
     }
 
-    private static String masked(ServerProcess server, String word) throws IOException {
-        return "--- " + word + "\n" + Masked.of(word, server.words().answer(word)) + "|\n";
+    /**
+     * Waits until the server has counted each reply to its only client, which ZooKeeper does after it has sent one.
+     *
+     * @param events the number of watch events that the client got
+     * @return the number of commands that this took
+     */
+    private static int awaitCountedReplies(ServerProcess server, int events) throws IOException, InterruptedException {
+        Deadline deadline = Deadline.in(TIMEOUT);
+        int polls = 1;
+        while (!isIdle(server.words().answer("cons"), events)) {
+            assertThat(deadline.hasPassed())
+                    .as("%s has not counted its replies", server)
+                    .isFalse();
+            Deadline.pause();
+            polls++;
+        }
+        return polls;
+    }
+
+    private static boolean isIdle(String connections, int events) {
+        List<String> sessions =
+                connections.lines().filter(line -> line.contains("sid=")).toList();
+        Matcher idle = IDLE_CONNECTION.matcher(connections);
+        return sessions.size() == 1
+                && idle.find()
+                && Integer.parseInt(idle.group(2)) == Integer.parseInt(idle.group(1)) + events;
+    }
+
+    /** The server counts four-letter commands as packets too, so this subtracts the polls. */
+    private static String masked(ServerProcess server, String word, int polls) throws IOException {
+        String answer = PACKETS.matcher(server.words().answer(word))
+                .replaceAll(count -> count.group(1) + (Long.parseLong(count.group(2)) - polls));
+        return "--- " + word + "\n" + Masked.of(word, answer) + "|\n";
+    }
+
+    @Test
+    void mntrHasTheKeysOfZooKeeperExceptTheDocumentedOnes() throws Exception {
+        compareTheKeys(Part.STANDALONE);
     }
 
     @ParameterizedTest
-    @EnumSource
-    void mntrHasTheKeysOfZooKeeperExceptTheDocumentedOnes(Part part) throws Exception {
+    @EnumSource(names = {"LEADER", "FOLLOWER"})
+    @Tag("release")
+    void serversOfAnEnsembleHaveTheDocumentedKeys(Part part) throws Exception {
+        compareTheKeys(part);
+    }
+
+    private static void compareTheKeys(Part part) throws Exception {
         Set<String> zookeeper = keysAfterWork(part.of(ServerKind.ZOOKEEPER));
         Set<String> paddock = keysAfterWork(part.of(ServerKind.PADDOCK));
         Set<String> missing = without(zookeeper, paddock);
@@ -277,26 +316,29 @@ final class MonitoringComparisonTest {
     @ParameterizedTest
     @EnumSource(names = {"LEADER", "FOLLOWER"})
     void mntrCountsTheActivityOfAServer(Part part) throws Exception {
-        SoftAssertions softly = new SoftAssertions();
-        for (ServerKind kind : ServerKind.values()) {
-            ServerProcess server = part.of(kind);
-            server.words().answer("srst");
-            work(server);
-            Map<String, String> reported = server.words().monitor();
-            for (String key : COUNTED) {
-                softly.assertThat(number(reported, key))
-                        .as("%s on %s", key, server)
-                        .isPositive();
-            }
-            if (part == Part.LEADER) {
-                for (String key : COUNTED_BY_THE_LEADER) {
-                    softly.assertThat(number(reported, key))
-                            .as("%s on %s", key, server)
-                            .isPositive();
-                }
-            }
+        checkTheCounters(part, ServerKind.PADDOCK);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LEADER", "FOLLOWER"})
+    @Tag("release")
+    void zooKeeperCountsTheSameActivity(Part part) throws Exception {
+        checkTheCounters(part, ServerKind.ZOOKEEPER);
+    }
+
+    private static void checkTheCounters(Part part, ServerKind kind) throws Exception {
+        ServerProcess server = part.of(kind);
+        server.words().answer("srst");
+
+        work(server);
+
+        Map<String, String> reported = server.words().monitor();
+        assertThat(COUNTED).filteredOn(key -> number(reported, key) <= 0).isEmpty();
+        if (part == Part.LEADER) {
+            assertThat(COUNTED_BY_THE_LEADER)
+                    .filteredOn(key -> number(reported, key) <= 0)
+                    .isEmpty();
         }
-        softly.assertAll();
     }
 
     @Test
@@ -320,9 +362,10 @@ final class MonitoringComparisonTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("release")
     void theConfigurationNamesNoClientPortsThatTheServerLinesDoNotName(ServerKind kind) throws Exception {
         try (OfficialClient client =
-                OfficialClient.connect(ENSEMBLES.get(kind).server(1).connectString(), TIMEOUT_MS)) {
+                OfficialClient.connect(ensemble(kind, 3).server(1).connectString(), TIMEOUT_MS)) {
             String config = new String(client.zookeeper().getConfig(false, new Stat()), StandardCharsets.UTF_8);
 
             assertThat(config.replaceAll(":\\d+:\\d+:", ":PORT:PORT:")).startsWith("""
@@ -335,15 +378,17 @@ final class MonitoringComparisonTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("release")
     void theShellShowsTheServersThatAreNamed(ServerKind kind) throws Exception {
-        String status = status(ENSEMBLES.get(kind).connectString());
+        String status = status(ensemble(kind, 3).connectString());
 
         assertThat(status).contains("leader", "follower").doesNotContain("cannot be shown");
     }
 
     @Test
+    @Tag("release")
     void theShellReportsTheServersOfZooKeeperThatItCannotFind() throws Exception {
-        ServerProcess named = ENSEMBLES.get(ServerKind.ZOOKEEPER).server(1);
+        ServerProcess named = ensemble(ServerKind.ZOOKEEPER, 3).server(1);
 
         assertThat(status(named.connectString()))
                 .contains(named.connectString())
@@ -353,7 +398,7 @@ final class MonitoringComparisonTest {
 
     @Test
     void theShellFindsAllServersOfPaddockThroughOne() throws Exception {
-        LocalEnsemble ensemble = ENSEMBLES.get(ServerKind.PADDOCK);
+        LocalEnsemble ensemble = ensemble(ServerKind.PADDOCK, 3);
 
         String status = status(ensemble.server(1).connectString());
 

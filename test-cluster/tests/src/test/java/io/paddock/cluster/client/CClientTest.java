@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass
 @MethodSource("io.paddock.cluster.client.Clients#ensembles")
 @Tag("surface")
+@Tag("release")
 final class CClientTest {
     private static final Path SOURCE = Path.of("src", "test", "resources", "c", "client.c");
     private static final String SHELL = "/usr/lib/zookeeper/bin/cli_mt";

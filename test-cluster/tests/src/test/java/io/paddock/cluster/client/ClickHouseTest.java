@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real releases of ClickHouse, which test-cluster/programs/clickhouse.sh provides. */
 @Tag("surface")
+@Tag("release")
 @Tag("last")
 final class ClickHouseTest {
 

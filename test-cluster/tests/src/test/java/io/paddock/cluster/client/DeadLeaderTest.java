@@ -19,7 +19,6 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,16 +39,14 @@ final class DeadLeaderTest {
     private ServerProcess leader;
 
     @BeforeEach
-    void findLeader() throws InterruptedException {
-        leader = RUNNING.ensemble().awaitLeader(TIMEOUT);
-    }
-
-    @AfterEach
-    void restartLeader() throws IOException, InterruptedException {
-        if (!leader.isAlive()) {
-            leader.start();
-            leader.awaitServing(Deadline.in(TIMEOUT));
+    void restartTheDeadServerAndFindTheLeader() throws IOException, InterruptedException {
+        for (ServerProcess server : RUNNING.ensemble().servers()) {
+            if (!server.isAlive()) {
+                server.start();
+                server.awaitServing(Deadline.in(TIMEOUT));
+            }
         }
+        leader = RUNNING.ensemble().awaitLeader(TIMEOUT);
     }
 
     @Test
@@ -65,18 +62,11 @@ final class DeadLeaderTest {
         }
     }
 
-    /** Reconnects until the client has chosen the leader: Java's client picks a random server. */
     private OfficialClient clientOfTheLeader() throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(TIMEOUT);
-        while (true) {
-            OfficialClient client = OfficialClient.connect(RUNNING.ensemble().connectString(), TIMEOUT_MS);
-            String session = "sid=0x" + Long.toHexString(client.zookeeper().getSessionId()) + ",";
-            if (leader.words().answer("cons").contains(session)) {
-                return client;
-            }
-            client.close();
-            assertThat(deadline.hasPassed()).isFalse();
-        }
+        OfficialClient client = OfficialClient.connect(RUNNING.ensemble().connectString(), TIMEOUT_MS, leader.id() - 1);
+        assertThat(leader.words().answer("cons"))
+                .contains("sid=0x" + Long.toHexString(client.zookeeper().getSessionId()) + ",");
+        return client;
     }
 
     private static Stat stat(ZooKeeper zookeeper, String path) throws KeeperException, InterruptedException {

@@ -12,8 +12,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The Node.js client node-zookeeper-client, which bin/check --long installs from npm, on all three servers. */
+/** The Node.js client node-zookeeper-client, which bin/check installs from npm, on all three servers. */
 @Tag("surface")
+@Tag("release")
 final class NodeClientTest {
     private static final Path MODULES = Path.of("target", "node", "node_modules");
     private static final Path SCRIPT = Path.of("src", "test", "resources", "node", "client.js");

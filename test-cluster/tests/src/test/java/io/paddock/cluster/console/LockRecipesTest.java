@@ -162,6 +162,7 @@ final class LockRecipesTest {
 
     @Test
     @Tag("surface")
+    @Tag("release")
     void theConsoleNamesEachHolderAndWaiter(@TempDir Path profile) throws Exception {
         Browser.require();
         try (Browser browser = new Browser(profile)) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The HTTP API behind a real nginx. {@link WebConsoleTest} has the console behind it. */
 @Tag("surface")
+@Tag("release")
 final class ReverseProxyTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 

@@ -164,6 +164,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void aZnodeWithoutDataHasTheUsualPageAndDiffersFromAnEmptyOne() throws Exception {
         zookeeper().create("/locks", null, Ids.OPEN_ACL_UNSAFE, CreateMode.CONTAINER);
         logIn();
@@ -271,6 +272,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void anAddressMayBeTypedWithoutEncoding() throws Exception {
         create("/100%", "all of it");
 
@@ -280,6 +282,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void aViewThatTheUserHasLeftLoadsNothing() throws Exception {
         browser.find(".path", "/");
         browser.go("#/ensemble");
@@ -296,6 +299,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void manyChildrenLoadWhileTheUserScrolls() throws Exception {
         List<Op> steps = new ArrayList<>();
         steps.add(Op.create("/many", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
@@ -323,6 +327,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void anOperatorEndsASessionAndSavesABackup() throws Exception {
         create("/workers", "");
         // The console asks this server for the watches of its clients.
@@ -355,6 +360,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void theConsoleShowsAKilledServerAndSurvivesTheDeathOfItsOwn() throws Exception {
         browser.go("#/ensemble");
         browser.find("[data-server='3']", "Heap");
@@ -385,6 +391,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void aPhoneShowsTheTreeOrOneZnode() throws Exception {
         browser.resize(375, 800);
         browser.prefer("dark");
@@ -411,6 +418,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void theEditorColoursEachLanguageAndNamesTheLineOfAMistake() throws Exception {
         create("/syntax", "");
         logIn();
@@ -460,6 +468,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void anExportIsImportedAfterItsPlanAndTheShellReadsIt() throws Exception {
         create("/from", "top");
         create("/from/$odd", "${literal}\n  two: lines\n\nend\n");
@@ -517,6 +526,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void theClientWithTheMostWatchesLeadsTheLoadAndTheSortedSessions() throws Exception {
         try (OfficialClient watcher = OfficialClient.connect(ensemble.server(2).connectString(), TIMEOUT_MS)) {
             String session = "0x" + Long.toHexString(watcher.zookeeper().getSessionId());
@@ -548,6 +558,7 @@ final class WebConsoleTest {
     }
 
     @Test
+    @Tag("release")
     void aSubtreeThatIsTooLargeForOneTransactionIsNotOfferedForDeletion() throws Exception {
         create("/huge", "");
         create("/huge/wide", "");

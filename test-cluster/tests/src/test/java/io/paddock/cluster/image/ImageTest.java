@@ -144,6 +144,7 @@ final class ImageTest {
     }
 
     @Test
+    @Tag("release")
     void confluentsVariablesMakeOneEnsembleThatItsToolsReach() throws Exception {
         Path data = volume();
         Path log = volume();
@@ -211,6 +212,7 @@ final class ImageTest {
     }
 
     @Test
+    @Tag("release")
     void aMountedConfigurationWinsAndTheLogNamesTheVariablesWithoutEffect() throws Exception {
         Path conf = volume();
         Files.writeString(conf.resolve("zoo.cfg"), "dataDir = /state\nclientPort=2190\ntickTime=2000\n");

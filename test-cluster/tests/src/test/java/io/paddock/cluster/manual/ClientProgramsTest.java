@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the programs of docs/learn/clients.md. They share one scenario, so that the server restarts only once. */
 @Tag("surface")
+@Tag("release")
 final class ClientProgramsTest {
     private static final Path EXAMPLES = Path.of("..", "..", "examples");
     private static final String PYTHON = "/usr/bin/python3";

@@ -28,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>A first line {@code ...} stands for any lines. A block without a command is further output of the watch.
  */
 @Tag("surface")
+@Tag("release")
+@Tag("timed")
 final class TutorialTest {
     private static final Path PAGE = Path.of("..", "..", "docs/learn/tutorial.md");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\n(.*?)^```$");
@@ -156,8 +158,8 @@ final class TutorialTest {
     }
 
     private Program start(String command) throws IOException {
-        // A busy machine can need more than the shell's ten seconds.
-        String script = exports + command.replace("bin/shell.sh", "bin/shell.sh --connect-timeout 60000");
+        // Twice the shell's default, which the page relies on.
+        String script = exports + command.replace("bin/shell.sh", "bin/shell.sh --connect-timeout 20000");
         ProcessBuilder builder = new ProcessBuilder("bash", "-c", script)
                 .directory(home.toFile())
                 .redirectErrorStream(true);

@@ -42,6 +42,7 @@ final class AutomationTest {
     }
 
     @Test
+    @Tag("release")
     void aRoleSeesTheSameOfZooKeeperAndPaddock() throws Exception {
         Clients.require(
                 "ZooKeeper's scripts (test-cluster/programs/scripts.sh)",

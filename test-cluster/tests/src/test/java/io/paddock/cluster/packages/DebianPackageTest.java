@@ -94,6 +94,7 @@ final class DebianPackageTest {
     }
 
     @Test
+    @Tag("release")
     void aDropInWithTheCommandOfTheForkingUnitStillStartsTheService() throws Exception {
         assumeRoot();
         configure(root.resolve("var/lib/forking"));
@@ -112,6 +113,7 @@ final class DebianPackageTest {
     }
 
     @Test
+    @Tag("release")
     void onlyAnInvalidConfigurationEndsTheRestarts() throws Exception {
         assumeRoot();
         Path config = root.resolve("etc/paddock/zoo.cfg");

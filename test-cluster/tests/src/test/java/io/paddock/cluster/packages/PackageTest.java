@@ -68,6 +68,7 @@ final class PackageTest {
     }
 
     @Test
+    @Tag("release")
     void theComparisonStartsBothSystemsFromTheArchiveWithoutACache() throws Exception {
         Path script = Files.writeString(folder.resolve("script"), """
                 ann open timeout=60000 readOnly=no server=0
@@ -90,6 +91,7 @@ final class PackageTest {
     }
 
     @Test
+    @Tag("release")
     void aServerWithoutAConfigurationPrintsTheAddressOfItsConsole() throws Exception {
         int console = FreePorts.next();
         String flags = "SERVER_JVMFLAGS=-Dzookeeper.clientPort=" + port + " -Dzookeeper.admin.serverPort=" + console
@@ -110,6 +112,7 @@ final class PackageTest {
     }
 
     @Test
+    @Tag("release")
     void theEntryPointOfTheContainerUnderstandsTheVariablesOfTheZooKeeperImage() throws Exception {
         Map<String, String> variables = Map.of(
                 "PADDOCK_HOME", installation.home().toString(),

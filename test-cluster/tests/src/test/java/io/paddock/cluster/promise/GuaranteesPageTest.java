@@ -31,18 +31,7 @@ final class GuaranteesPageTest {
     /** The promises of every other section concern safety. */
     private static final Set<String> SURFACE_SECTIONS = Set.of("## Compatibility", "## Test library");
 
-    /** The only tests that may wait for a release, apart from those of the benchmark program. */
-    private static final Set<String> RELEASE_TESTS = Set.of(
-            "KubernetesTest",
-            "ApplicationsTest",
-            "DebianPackageTest.lintianFindsNoErrors",
-            // Very large inputs.
-            "ExtremeRequestsTest.allServersSurviveExtremeRequestsAndRestartWithAnEmptyBudget",
-            "LargeReplayTest",
-            "LargeTreeRestoreTest",
-            "OperatorCommandsTest.aSnapshotMayBeLargerThanTheHeap",
-            // It tests the checks of bin/soak, not the product.
-            "PlantedBugTest.theSoakFindsTheBug");
+    private static final Path RELEASE_TESTS = Path.of("src/test/resources/release-tests.txt");
 
     private static DeclaredTests tests;
     private static List<Promise> promises;
@@ -77,14 +66,19 @@ final class GuaranteesPageTest {
                 .isEmpty();
     }
 
+    /** The list names methods, so neither a tag nor a new test in a tagged class takes a test out of CI unnoticed. */
     @Test
-    void onlyTheListedTestsWaitForARelease() {
+    void onlyTheListedTestsWaitForARelease() throws IOException {
+        List<String> listed = Files.readAllLines(RELEASE_TESTS).stream()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .toList();
+
         assertThat(tests.all())
                 .filteredOn(test -> test.group() == Group.RELEASE)
                 .filteredOn(test -> !test.file().startsWith("test-cluster/bench"))
-                .isNotEmpty()
-                .filteredOn(test -> !RELEASE_TESTS.contains(test.type()) && !RELEASE_TESTS.contains(test.toString()))
-                .isEmpty();
+                .extracting(Declared::toString)
+                .as("the tests in %s", RELEASE_TESTS)
+                .containsExactlyInAnyOrderElementsOf(listed);
     }
 
     @Test
