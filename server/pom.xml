@@ -152,7 +152,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- A long search repays the optimizing compiler, which halves its CPU time. -->
+            <!-- A long search repays the optimizing compiler, if that compiles only the hot code and inlines little. -->
             <id>search</id>
             <phase>test</phase>
             <goals>
@@ -161,7 +161,7 @@
             <configuration>
               <groups>search &amp; (${selected.tests})</groups>
               <forkCount>1</forkCount>
-              <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC @{coverage.agent}</argLine>
+              <argLine>-Xms1g -Xmx1g -XX:+UseSerialGC -XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:MaxInlineLevel=8 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=60000 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages @{coverage.agent}</argLine>
             </configuration>
           </execution>
         </executions>
