@@ -55,9 +55,6 @@ run_maven() {
     return 1
   }
   rm -rf "$before"
-  # Maven would take these for compiled, and not check their sources in the next ordinary build.
-  remove_classes
-  [ "$modules" = server ] || rm -rf "$PADDOCK_ROOT/shell/target/classes"
   mv "$PADDOCK_TARGET/.built.begin" "$PADDOCK_TARGET/.built"
 }
 

@@ -34,8 +34,6 @@ run_maven_for_shell() {
   # A shell that runs keeps the deleted files.
   rm -rf "${SHELL_TARGET:?}"/{lib,paddock-shell-*.jar}
   quiet_maven -Dunchecked -pl shell -am package || fail "The build failed."
-  # Maven would take these for compiled, and not check their sources in the next ordinary build.
-  rm -rf "$PADDOCK_ROOT"/{formats,shell}/target/classes
   mv "$SHELL_TARGET/.built.begin" "$SHELL_TARGET/.built"
 }
 
