@@ -19,34 +19,45 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Real servers whose fsyncs take long. */
+/** Real servers whose fsyncs take long. The tests without a preferred leader share an ensemble, whose leader the second kills. */
 @Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SlowDiskTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int SESSION_MS = 120_000;
 
+    /** Empty while no ensemble is open. */
     private final List<FaultyMachine> machines = new ArrayList<>();
+
     private LocalEnsemble ensemble;
 
     @RegisterExtension
-    final AfterTestExecutionCallback keepsLogs =
-            test -> test.getExecutionException().ifPresent(failure -> ensemble.keepFiles());
+    final AfterTestExecutionCallback keepsLogs = test -> {
+        if (test.getExecutionException().isPresent()) {
+            ensemble.keepFiles();
+            close();
+        }
+    };
 
     @BeforeAll
     static void requireCompiler() {
         assumeTrue(FaultyMachine.isPossible(), "it needs a C compiler");
     }
 
-    @BeforeEach
-    void prepare() throws IOException {
+    private void prepare() throws IOException {
+        close();
         ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3)
                 .withTickTimeMs(2_000)
                 .withConfig("maxSessionTimeout", String.valueOf(SESSION_MS)));
@@ -62,13 +73,18 @@ final class SlowDiskTest {
         }
     }
 
-    @AfterEach
+    @AfterAll
     void close() {
-        ensemble.close();
+        if (!machines.isEmpty()) {
+            machines.clear();
+            ensemble.close();
+        }
     }
 
     @Test
+    @Order(3)
     void aPreferredLeaderWhoseDiskCannotKeepUpTransfersTheLeadershipOnce() throws Exception {
+        prepare();
         ServerProcess preferred = ensemble.server(1);
         Files.write(preferred.config(), List.of("paddock.leaderPriority=1"), StandardOpenOption.APPEND);
         start();
@@ -96,7 +112,9 @@ final class SlowDiskTest {
     }
 
     @Test
+    @Order(1)
     void allSlowDisksAreNamedAndTheLeaderStays() throws Exception {
+        prepare();
         start();
 
         try (OfficialClient client =
@@ -114,8 +132,12 @@ final class SlowDiskTest {
     }
 
     @Test
+    @Order(2)
     void votersWithSlowDisksElectALeader() throws Exception {
-        start();
+        if (machines.isEmpty()) {
+            prepare();
+            start();
+        }
         ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
         machines.forEach(machine -> machine.setFsyncDelay(1_000));
 

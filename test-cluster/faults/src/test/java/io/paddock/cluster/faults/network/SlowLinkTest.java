@@ -20,8 +20,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -29,14 +32,23 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.Stat;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Real servers whose link carries 1 Mbit/s, or changes bytes. */
+/**
+ * Real servers whose link carries 1 Mbit/s, or changes bytes. Successive tests with the same settings share an ensemble,
+ * so one that leaves a server down or a large tree comes last among them.
+ */
 @Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SlowLinkTest {
     private static final int BYTES_PER_SECOND = 125_000;
     /** Takes 8 s, longer than every timeout between the servers. */
@@ -52,20 +64,33 @@ final class SlowLinkTest {
             .withConfig("maxSessionTimeout", String.valueOf(SESSION_MS));
 
     private final Random random = new Random(1);
+    /** The length of each server's log when the current test got the ensemble. */
+    private final Map<Integer, Integer> earlierMessages = new HashMap<>();
+    /** Empty while no ensemble is open. */
+    private Optional<Layout> running = Optional.empty();
+
     private LocalEnsemble ensemble;
     private Network network;
 
     @RegisterExtension
-    final AfterTestExecutionCallback keepsLogs =
-            test -> test.getExecutionException().ifPresent(failure -> ensemble.keepFiles());
+    final AfterTestExecutionCallback keepsLogs = test -> {
+        if (test.getExecutionException().isPresent()) {
+            ensemble.keepFiles();
+            close();
+        }
+    };
 
-    @AfterEach
+    @AfterAll
     void close() throws IOException {
-        ensemble.close();
-        network.close();
+        if (running.isPresent()) {
+            running = Optional.empty();
+            ensemble.close();
+            network.close();
+        }
     }
 
     @Test
+    @Order(1)
     void aFollowerCatchesUpFromTheLogStepByStep() throws Exception {
         ServerProcess leader = start(SETTINGS, IDS);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
@@ -81,10 +106,11 @@ final class SlowLinkTest {
         Deadline.in(TIMEOUT).await("the follower has a part of the entries", () -> applied(follower) > before);
         assertThat(applied(follower)).isLessThan(after);
         awaitEqual();
-        assertThat(follower.log()).content().doesNotContain("has fetched a snapshot");
+        assertThat(messages(follower)).doesNotContain("has fetched a snapshot");
     }
 
     @Test
+    @Order(6)
     void aServerThatIsBehindSendsAMovingClientOnAndLeavesItsSessionAlone() throws Exception {
         ServerProcess leader = start(SETTINGS.withSteadyLeader(), IDS);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
@@ -105,6 +131,7 @@ final class SlowLinkTest {
     }
 
     @Test
+    @Order(3)
     void aFollowerCatchesUpFromASnapshot() throws Exception {
         ServerProcess leader = start(
                 SETTINGS.withConfig("paddock.snapshotLogBytes", "1M").withConfig("paddock.logEntriesKept", "0"), IDS);
@@ -116,10 +143,11 @@ final class SlowLinkTest {
         start(follower);
 
         awaitEqual();
-        assertThat(follower.log()).content().contains("has fetched a snapshot");
+        assertThat(messages(follower)).contains("has fetched a snapshot");
     }
 
     @Test
+    @Order(4)
     void aRepairGetsItsSnapshotOverConnectionsThatEachCarryOnlyAPart() throws Exception {
         ServerProcess leader = start(
                 SETTINGS.withConfig("paddock.snapshotLogBytes", "1M").withConfig("paddock.logEntriesKept", "0"), IDS);
@@ -150,11 +178,11 @@ final class SlowLinkTest {
         }
 
         awaitEqual();
-        assertThat(follower.log()).content().contains("the transfer will continue after");
+        assertThat(messages(follower)).contains("the transfer will continue after");
     }
 
-    private static boolean isRebuilt(ServerProcess server) {
-        return contentOf(server.log().toFile()).contains("rebuilds its store from the snapshot of another server");
+    private boolean isRebuilt(ServerProcess server) {
+        return messages(server).contains("rebuilds its store from the snapshot of another server");
     }
 
     /** The server may delete files meanwhile. */
@@ -169,6 +197,7 @@ final class SlowLinkTest {
     }
 
     @Test
+    @Order(8)
     void aLargeWriteThroughAFollowerCrossesTheLinkOnceAndCausesNoElection() throws Exception {
         ServerProcess leader = start(SETTINGS.withTickTimeMs(4_000), IDS);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
@@ -184,6 +213,7 @@ final class SlowLinkTest {
     }
 
     @Test
+    @Order(5)
     void aFollowerStopsServingWhileEachConnectionBreaksBeforeItsWriteArrives() throws Exception {
         ServerProcess leader = start(SETTINGS.withSteadyLeader(), IDS);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
@@ -193,7 +223,7 @@ final class SlowLinkTest {
             network.limit(List.of(up), BYTES_PER_SECOND / 4);
             client.send(Requests.setData(1, "/", "x".repeat(LARGE_BYTES)));
 
-            while (!contentOf(follower.log().toFile()).contains("does not reach the leader's peer port")) {
+            while (!messages(follower).contains("does not reach the leader's peer port")) {
                 assertThat(deadline.hasPassed()).as("it keeps its clients").isFalse();
                 awaitPartOfWrite(up);
                 network.reset(leader.id());
@@ -214,20 +244,23 @@ final class SlowLinkTest {
     }
 
     @Test
+    @Order(2)
     void aLeaderThatDiesInTheMiddleOfALargeEntryIsReplacedBeforeTheRestArrives() throws Exception {
         ServerProcess leader = start(SETTINGS, IDS);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
         Way slow = new Way(leader.id(), follower.id());
+        long before = network.limitedBytes(slow);
         network.limit(List.of(slow), BYTES_PER_SECOND / 10);
         write(leader, 1, LARGE_BYTES);
 
         leader.kill9();
         ensemble.awaitLeader(TIMEOUT);
 
-        assertThat(network.limitedBytes(slow)).isLessThan(LARGE_BYTES);
+        assertThat(network.limitedBytes(slow) - before).isLessThan(LARGE_BYTES);
     }
 
     @Test
+    @Order(9)
     void aNewVoterIsAddedOverTheLink() throws Exception {
         ServerProcess leader = start(SETTINGS, List.of(1, 2));
         ServerProcess added = ensemble.server(3);
@@ -247,6 +280,7 @@ final class SlowLinkTest {
     }
 
     @Test
+    @Order(7)
     void noServerStoresAValueThatTheLinkHasChanged() throws Exception {
         ServerProcess leader = start(SETTINGS.withSteadyLeader(), IDS);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
@@ -274,7 +308,7 @@ final class SlowLinkTest {
             }
         }
         assertThat(List.of(leader, follower))
-                .allSatisfy(server -> assertThat(server.log()).content().contains("has sent a corrupt message"));
+                .allSatisfy(server -> assertThat(messages(server)).contains("has sent a corrupt message"));
     }
 
     /** Returns the acknowledged paths. The last write begins after the condition has become true. */
@@ -294,10 +328,26 @@ final class SlowLinkTest {
         return paths;
     }
 
-    /** Starts an ensemble of these servers, and returns its leader. */
+    /** Starts an ensemble of these servers unless it runs already, and returns its leader. No link has a limit. */
     private ServerProcess start(EnsembleSettings settings, List<Integer> founders) throws Exception {
+        if (running.equals(Optional.of(new Layout(settings, founders)))) {
+            network.limit(Network.between(IDS, IDS), 0);
+            ensemble.servers()
+                    .forEach(server -> earlierMessages.put(
+                            server.id(), contentOf(server.log().toFile()).length()));
+        } else {
+            close();
+            earlierMessages.clear();
+            bootstrap(settings, founders);
+        }
+        ensemble.awaitServing();
+        return ensemble.awaitLeader(TIMEOUT);
+    }
+
+    private void bootstrap(EnsembleSettings settings, List<Integer> founders) throws IOException {
         ensemble = LocalEnsemble.prepare(settings);
         network = new Network(ensemble.servers().stream().map(this::endpoint).toList(), ensemble.folder());
+        running = Optional.of(new Layout(settings, founders));
         for (ServerProcess server : ensemble.servers()) {
             String lines = Files.readString(server.config());
             for (int id : IDS) {
@@ -309,8 +359,11 @@ final class SlowLinkTest {
         for (int id : founders) {
             start(ensemble.server(id));
         }
-        ensemble.awaitServing();
-        return ensemble.awaitLeader(TIMEOUT);
+    }
+
+    /** Returns what the server has logged during the current test. */
+    private String messages(ServerProcess server) {
+        return contentOf(server.log().toFile()).substring(earlierMessages.getOrDefault(server.id(), 0));
     }
 
     private void start(ServerProcess server) throws IOException {
@@ -364,4 +417,6 @@ final class SlowLinkTest {
         ReplicaChecker.awaitEqual(
                 ensemble.servers().stream().map(ServerProcess::words).toList(), deadline);
     }
+
+    private record Layout(EnsembleSettings settings, List<Integer> founders) {}
 }
