@@ -16,6 +16,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class PlantedBugTest {
     private static final Path REPOSITORY = Path.of("..", "..");
 
+    /**
+     * The first of the successive seeds of a search. With the faults of any bug, both waves of its round aim a fault at
+     * the leader, and those of the next seed complete the kinds.
+     */
+    private static final long SEED = Long.getLong("paddock.seed", 3);
+
     @TempDir
     private Path folder;
 
@@ -34,8 +40,17 @@ final class PlantedBugTest {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
 
-        int status =
-                SoakMain.run(List.of("--home", REPOSITORY.toString(), "--planted", "--bugs", bug.title()), out, out);
+        int status = SoakMain.run(
+                List.of(
+                        "--home",
+                        REPOSITORY.toString(),
+                        "--planted",
+                        "--bugs",
+                        bug.title(),
+                        "--seed",
+                        Long.toString(SEED)),
+                out,
+                out);
 
         assertThat(output.toString(StandardCharsets.UTF_8)).contains("  found by ");
         assertThat(status).isZero();
