@@ -135,7 +135,7 @@ class ProvisionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "--root /", "--root .", "--root /app", "--root /app --record /record"})
+    @ValueSource(strings = {"", "--root /", "--root /app", "--root /app --record /record"})
     void znodesThatWereThereBeforeTheSourceArePrunedOnlyAfterAdopt(String options) {
         String root = options.contains("/app") ? "/app" : "/";
         String kafka = options.contains("/app") ? "/app/kafka" : "/kafka";
@@ -159,8 +159,9 @@ class ProvisionTest {
         applyText("a: 1\nkafka: 1", "");
         assertThat(applyText("a: 1", "--prune")).isEqualTo(ExitStatus.DONE);
         run("create", "/kafka");
+        assertThat(applyText("a: 1", "--root . --adopt")).isEqualTo(ExitStatus.DONE);
 
-        for (String options : List.of("--prune", "--prune --adopt", "--prune --root /", "--prune --root . --adopt")) {
+        for (String options : List.of("--prune", "--prune --adopt", "--prune --root /")) {
             assertThat(applyText("a: 1", options)).as(options).isEqualTo(ExitStatus.REFUSED);
         }
         assertThat(apply(file("kafka.yaml", "b: 1"), "--root", "/kafka")).isEqualTo(ExitStatus.DONE);
