@@ -67,6 +67,7 @@ class InteractiveTest {
 
             session.type(pasted("txn -\rcreate /one\rcreate /two") + "\r");
             session.awaitOutput("Ctrl-D on an empty line");
+            session.awaitOutput("> create /two");
             session.awaitOutput("> ");
             session.type(CTRL_D);
             session.awaitOutput("Created /one\r\nCreated /two");
