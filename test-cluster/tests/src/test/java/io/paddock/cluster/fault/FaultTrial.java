@@ -8,6 +8,7 @@ import io.paddock.cluster.checker.ReplicaChecker;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.KindsUnderTest;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
@@ -17,12 +18,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.zookeeper.KeeperException;
 
 /** Runs fault tests on three servers, and checks what must hold after every fault. */
 public final class FaultTrial {
     /** The time limit for every wait in a test. */
     public static final Duration TIMEOUT = Duration.ofMinutes(2);
+    /** Twice the 1.5 ticks for which one sick server may pause writes. A class that asserts it is tagged as timed. */
+    static final Duration WRITE_PAUSE_MAX = Duration.ofMillis(2 * (settings().tickTimeMs() * 3L / 2));
+
     /** The number of clients that write concurrently. */
     public static final int CLIENTS = 4;
 
@@ -45,6 +50,47 @@ public final class FaultTrial {
                 ensemble.keepFiles();
                 throw e;
             }
+        }
+    }
+
+    /**
+     * Does the same with embedded servers, except that those with these ids begin as processes. {@link ServerJvm#kill9}
+     * kills them.
+     */
+    public static void run(EnsembleSettings settings, Set<Integer> processes, Body body) throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings.embedded())) {
+            try {
+                start(ensemble, processes);
+                body.run(ensemble);
+            } catch (Exception | AssertionError e) {
+                ensemble.keepFiles();
+                throw e;
+            }
+        }
+    }
+
+    /** Embedded servers start faster. They come last, so that they do not bootstrap the ensemble without the others. */
+    private static void start(LocalEnsemble ensemble, Set<Integer> processes) throws IOException, InterruptedException {
+        for (int id : processes) {
+            ServerJvm.start(ensemble.server(id));
+        }
+        for (int id : processes) {
+            ServerProcess server = ensemble.server(id);
+            soon().await(server + " answers, its log is " + server.log(), () -> answers(server));
+        }
+        for (ServerProcess server : ensemble.servers()) {
+            if (!processes.contains(server.id())) {
+                server.start();
+            }
+        }
+        ensemble.awaitServing();
+    }
+
+    private static boolean answers(ServerProcess server) {
+        try {
+            return !server.words().answer("ruok").isEmpty();
+        } catch (IOException starting) {
+            return false;
         }
     }
 

@@ -2,8 +2,10 @@ package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
 
+import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +35,29 @@ public final class Operator {
             client.zookeeper().sync("/");
             return client.zookeeper().getData(path, false, null);
         }
+    }
+
+    /** Transfers the leadership to this server, unless it leads, and returns it. All running servers must serve. */
+    public static ServerProcess makeLeader(LocalEnsemble ensemble, int id) throws InterruptedException {
+        soon().await("server " + id + " leads, files in " + ensemble.folder(), () -> {
+            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
+            if (leader.id() != id) {
+                System.out.print(EmbeddedShell.outputOf(
+                        leader.connectString(), "--operator", "set", "/zookeeper/paddock/leader", String.valueOf(id)));
+            }
+            return leader.id() == id;
+        });
+        for (ServerProcess server : ensemble.servers()) {
+            soon().await(
+                            server + " serves",
+                            () -> !server.isAlive() || server.words().role().isPresent());
+        }
+        return ensemble.server(id);
+    }
+
+    /** Waits until a server has noticed that it has no quorum. */
+    static void awaitOutage(ServerProcess server) throws InterruptedException {
+        soon().await(server + " does not serve", () -> server.words().role().isEmpty());
     }
 
     /** Returns everything that the server has logged. */
