@@ -17,11 +17,19 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("timed")
 final class LeaderlessServerTest {
     private static final int SHORT_MS = 6_000;
     private static final int LONG_MS = 600_000;
+
+    /** The promise is two thirds of the timeout. With an allowance of half as much again, the session still lives. */
+    private static final Duration WARNING_MAX = Duration.ofMillis(SHORT_MS);
+
+    /** The promise is four ticks of 10 s, and the allowance half as much again. */
+    private static final Duration STALENESS_MAX = Duration.ofSeconds(60);
 
     /** A leader elsewhere may expire the session, and its client must doubt its locks before that. */
     @Test
@@ -35,7 +43,7 @@ final class LeaderlessServerTest {
             ensemble.server(2).kill9();
 
             Deadline deadline = Deadline.in(Duration.ofMinutes(1));
-            assertThat(hurried.take(deadline).kind()).isEqualTo(Received.Kind.END);
+            assertThat(hurried.take(Deadline.in(WARNING_MAX)).kind()).isEqualTo(Received.Kind.END);
             assertThat(patient.call(Requests.exists(1, "/"), deadline).error()).isZero();
         }
     }
@@ -43,8 +51,10 @@ final class LeaderlessServerTest {
     @Test
     void anObserverWhoseLeaderHasNoQuorumNeitherRenewsLeasesNorNamesHolders() throws Exception {
         int port = FreePorts.next();
-        EnsembleSettings settings =
-                EnsembleSettings.of(ServerKind.PADDOCK, 2).withObservers(1).withSteadyLeader();
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 2)
+                .embedded()
+                .withObservers(1)
+                .withSteadyLeader();
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings.withConfig("syncLimit", "1"))) {
             ServerProcess observer = ensemble.server(3);
             Files.write(
@@ -63,10 +73,9 @@ final class LeaderlessServerTest {
                 assertThat(send(port, "GET", "locks/zookeeper", lease).statusCode())
                         .isEqualTo(200);
 
-                follower.kill9();
+                follower.stop();
 
-                assertThat(client.take(Deadline.in(Duration.ofMinutes(2))).kind())
-                        .isEqualTo(Received.Kind.END);
+                assertThat(client.take(Deadline.in(STALENESS_MAX)).kind()).isEqualTo(Received.Kind.END);
                 assertThat(send(port, "PUT", "leases", lease).statusCode()).isEqualTo(503);
                 assertThat(send(port, "GET", "znodes/zookeeper", lease).statusCode())
                         .isEqualTo(503);

@@ -2,8 +2,10 @@ package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.RawClient;
@@ -14,21 +16,26 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A leader that is paused for longer than the session time-out, like a suspended machine. */
+@Tag("timed")
 final class PausedLeaderTest {
-    private static final int TIMEOUT_MS = 10_000;
+    private static final int TIMEOUT_MS = 6_000;
     private static final Duration PAUSE = Duration.ofMillis(TIMEOUT_MS + 3_000);
     private static final int CLIENTS = 6;
 
     @Test
     void noSessionOfAClientThatPingsExpiresWhileTheLeaderIsPausedNorAfterwards() throws Exception {
-        FaultTrial.run(FaultTrial.settings(), ensemble -> {
+        assumeTrue(FaultTrial.settings().kind() == ServerKind.PADDOCK, "ZooKeeper does not promise this");
+        FaultTrial.run(FaultTrial.settings(), Set.of(1), ensemble -> {
+            ServerProcess leader = Operator.makeLeader(ensemble, 1);
             List<OfficialClient> clients = new ArrayList<>();
             try (OfficialClient observer = OfficialClient.connect(ensemble.connectString(), 10 * TIMEOUT_MS)) {
                 for (int i = 0; i < CLIENTS; i++) {
@@ -36,9 +43,8 @@ final class PausedLeaderTest {
                     makeEphemeral(clients.get(i), i);
                 }
                 abandonSession(ensemble);
-                ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
 
-                leader.pause();
+                pauseAndWrite(leader, ensemble.server(leader.id() % 3 + 1));
                 awaitPassed(PAUSE);
                 leader.resume();
                 leader.awaitServing(soon());
@@ -56,6 +62,15 @@ final class PausedLeaderTest {
                 clients.forEach(OfficialClient::close);
             }
         });
+    }
+
+    private static void pauseAndWrite(ServerProcess leader, ServerProcess follower) throws Exception {
+        try (RawClient writer = RawClient.openSession(follower.address(), 10 * TIMEOUT_MS)) {
+            leader.pause();
+            assertThat(writer.call(Requests.setData(1, "/", "x"), Deadline.in(FaultTrial.WRITE_PAUSE_MAX))
+                            .error())
+                    .isZero();
+        }
     }
 
     private static void makeEphemeral(OfficialClient client, int number) throws KeeperException, InterruptedException {

@@ -5,12 +5,15 @@ import static io.paddock.cluster.fault.FaultTrial.soon;
 import io.paddock.cluster.ensemble.EnsembleExtension;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.Workload;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A disk that stalls but does not fail, as network storage sometimes does. */
+@Tag("timed")
 final class StalledDiskTest {
     /** Long enough that no client leaves its server within {@link FaultTrial#TIMEOUT}. */
     private static final int SESSION_TIMEOUT_MS = 600_000;
@@ -57,6 +60,8 @@ final class StalledDiskTest {
             workload.awaitRounds(ROUNDS, soon());
 
             try (DiskStall stall = DiskStall.of(choice.among(ensemble))) {
+                // The first round may have begun before the stall.
+                workload.awaitRounds(2, Deadline.in(FaultTrial.WRITE_PAUSE_MAX));
                 workload.awaitRounds(ROUNDS, soon());
                 soon().await("the server waits for its disk", stall::isWaitedFor);
             }
