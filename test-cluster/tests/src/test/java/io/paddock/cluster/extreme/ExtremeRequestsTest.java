@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Takes each {@link Dimension} to its limit, against three servers with a heap of 128 MB. With {@code
  * -Dextreme.minutes=N} it goes through all dimensions and pairs in a random order instead of a few; {@code
- * -Dextreme.seed} repeats that. {@code -Dextreme.rounds=DEPTH+QUOTAS,ACL} runs these rounds once.
+ * -Dextreme.seed} selects another order. {@code -Dextreme.rounds=DEPTH+QUOTAS,ACL} runs these rounds once.
  */
 final class ExtremeRequestsTest {
 
@@ -98,7 +98,7 @@ final class ExtremeRequestsTest {
     void allServersSurviveExtremeRequestsAndRestartWithAnEmptyBudget() throws Exception {
         try {
             if (IS_LONG_RUN) {
-                search(MINUTES, Long.getLong("extreme.seed", System.nanoTime()));
+                search(MINUTES, Long.getLong("extreme.seed", Long.getLong("paddock.seed", 1)));
             } else {
                 runTheCostliestPairs();
             }
