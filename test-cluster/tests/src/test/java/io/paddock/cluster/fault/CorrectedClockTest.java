@@ -26,14 +26,14 @@ final class CorrectedClockTest {
     private static final int TIMEOUT_MS = 10_000;
 
     @RegisterExtension
-    static final EnsembleExtension SERVERS =
-            new EnsembleExtension(Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 3)));
+    static final EnsembleExtension SERVERS = new EnsembleExtension(
+            Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded()));
 
     @Test
     void aServerThatHealsItselfAcceptsWrites() throws Exception {
         ServerProcess server = SERVERS.ensemble().server(2);
         restartADayAhead(server);
-        server.kill9();
+        server.stop();
         server.wipe();
 
         server.start();
@@ -48,7 +48,7 @@ final class CorrectedClockTest {
         restartADayAhead(server);
         try (Administrator admin = Administrator.connect(ensemble.server(1).connectString())) {
             admin.remove(server.id());
-            server.kill9();
+            server.stop();
             server.wipe();
             server.start();
             admin.add(ensemble.line(server.id(), "participant"));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.shell.EmbeddedShell;
@@ -65,7 +66,7 @@ final class CorruptFilesTest {
 
     @Test
     void noSpoiledFileLosesAWriteOrNeedsAnOperator() throws Exception {
-        FaultTrial.run(settings(), ensemble -> {
+        FaultTrial.run(settings(), Set.of(1, 2), ensemble -> {
             for (int i = 0; i < 6; i++) {
                 write(ensemble.server(1), 500_000);
             }
@@ -86,21 +87,21 @@ final class CorruptFilesTest {
         write(other, 100_000);
         boolean runs = random.nextBoolean();
         if (!runs) {
-            victim.kill9();
+            ServerJvm.kill9(victim);
         }
         Map<Path, byte[]> files = filesOf(victim);
         Path file = draw(files.keySet(), pattern);
         FileDamage damage = List.of(FileDamage.values()).get(random.nextInt(FileDamage.values().length));
         System.out.println("seed " + SEED + ": " + damage + " in " + file + (runs ? ", running" : ", stopped"));
         damage.apply(victim.dataFolder().resolve(file), earlier.getOrDefault(file, new byte[0]), random);
-        other.kill9();
+        ServerJvm.kill9(other);
         behind.start();
         if (runs) {
             assertCompleteOrExplained(victim, behind, file);
-            victim.kill9();
+            ServerJvm.kill9(victim);
         }
         assertCompleteOrExplained(victim, behind, file);
-        other.start();
+        ServerJvm.start(other);
         soon().await("the repair", () -> isRepaired(ensemble, victim));
         for (ServerProcess server : ensemble.servers()) {
             soon().await("all writes at " + server, () -> hasAllWrites(server));
@@ -161,7 +162,7 @@ final class CorruptFilesTest {
     private static void supervise(ServerProcess server) {
         try {
             if (!server.isAlive()) {
-                server.start();
+                ServerJvm.start(server);
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -255,11 +256,11 @@ final class CorruptFilesTest {
 
     @Test
     void aRunningServerReplacesItsCorruptLogOnceTheOthersCanSpareIt() throws Exception {
-        FaultTrial.run(settings().withSteadyLeader(), ensemble -> {
+        FaultTrial.run(settings().embedded().withSteadyLeader(), ensemble -> {
             ServerProcess victim = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             ServerProcess absent = ensemble.server(victim.id() % 3 + 1);
             ServerProcess other = ensemble.server(absent.id() % 3 + 1);
-            absent.kill9();
+            absent.stop();
             createAt(victim, "/unread", DATA);
             spoil(openSegment(victim), "/unread");
             soon().await(

@@ -10,10 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.LogDamage;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.ensemble.TableDamage;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.shell.EmbeddedShell;
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +34,7 @@ final class DamagedStoreTest {
 
     private static final int NOT_STARTED = 1;
     private static final int ZNODES = 12;
+    private static final int SESSION_TIMEOUT_MS = 40_000;
     private static final Duration FIRST_CHECK = Duration.ofSeconds(6);
     private static final String HEALED = "it votes again";
     private static final String REBUILT = "this server rebuilds its store from ";
@@ -60,7 +64,7 @@ final class DamagedStoreTest {
             Files.createFile(backups.resolve("server-1-20260101T000000Z-0x1.snapshot"));
             Path newest = Files.copy(backup, backups.resolve("server-1-20260102T000000Z-0x2.snapshot"));
             destroyStoreAndCheckpoints(server);
-            server.start();
+            ServerJvm.start(server);
 
             assertThat(server.awaitExit(soon())).isEqualTo(NOT_STARTED);
             assertThat(logOf(server))
@@ -73,7 +77,7 @@ final class DamagedStoreTest {
 
     @Test
     void serversWhoseStoresAreAllCorruptContinueFromABackup() throws Exception {
-        FaultTrial.run(withShortLog(2).embedded().withObservers(1), ensemble -> {
+        FaultTrial.run(withShortLog(2).withObservers(1), ensemble -> {
             fill(ensemble);
             Path backup = saveBackup(ensemble.server(1));
             for (ServerProcess server : ensemble.servers()) {
@@ -103,7 +107,7 @@ final class DamagedStoreTest {
             fill(ensemble);
             ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             ServerProcess rebuilt = ensemble.server(leader.id() % 3 + 1);
-            rebuilt.kill9();
+            rebuilt.stop();
             rebuilt.wipe();
 
             assertThat(TableDamage.in(leader)).isPresent();
@@ -138,7 +142,7 @@ final class DamagedStoreTest {
             ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             ServerProcess damaged = ensemble.server(leader.id() % 3 + 1);
             ServerProcess absent = ensemble.server(damaged.id() % 3 + 1);
-            absent.kill9();
+            absent.stop();
 
             assertThat(TableDamage.in(damaged)).isPresent();
 
@@ -179,7 +183,7 @@ final class DamagedStoreTest {
 
     @Test
     void aStoreIsFetchedWithoutALeaderAndServersWithoutAnySoundStoreReportThat() throws Exception {
-        FaultTrial.run(withShortLog(3).embedded(), ensemble -> {
+        FaultTrial.run(withShortLog(3), ensemble -> {
             fill(ensemble);
             ServerProcess sound = ensemble.server(1);
             ServerProcess damaged = ensemble.server(2);
@@ -240,14 +244,14 @@ final class DamagedStoreTest {
 
     @Test
     void aServerWhoseLastLogEntryIsDamagedDoesNotElectOneThatLacksIt() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
-            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3), Set.of(1, 2), ensemble -> {
+            ServerProcess leader = Operator.makeLeader(ensemble, 1);
             ServerProcess damaged = ensemble.server(leader.id() % 3 + 1);
             ServerProcess behind = ensemble.server(damaged.id() % 3 + 1);
-            behind.kill9();
+            behind.stop();
             createAt(leader, "/acknowledged", data(0));
-            damaged.kill9();
-            leader.kill9();
+            ServerJvm.kill9(damaged);
+            ServerJvm.kill9(leader);
             assertThat(LogDamage.in(damaged)).isPresent();
             int logged = logOf(damaged).length();
 
@@ -263,6 +267,7 @@ final class DamagedStoreTest {
 
     private static EnsembleSettings withShortLog(int servers) {
         return EnsembleSettings.of(ServerKind.PADDOCK, servers)
+                .embedded()
                 .withConfig("paddock.snapshotLogBytes", "1m")
                 .withConfig("paddock.logEntriesKept", "5");
     }
@@ -351,8 +356,12 @@ final class DamagedStoreTest {
     }
 
     private static void assertComplete(ServerProcess server) throws Exception {
-        for (int i = 0; i < ZNODES; i++) {
-            assertThat(read(server, "/n" + i)).isEqualTo(data(i));
+        server.awaitServing(soon());
+        try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
+            client.zookeeper().sync("/");
+            for (int i = 0; i < ZNODES; i++) {
+                assertThat(client.zookeeper().getData("/n" + i, false, null)).isEqualTo(data(i));
+            }
         }
     }
 }

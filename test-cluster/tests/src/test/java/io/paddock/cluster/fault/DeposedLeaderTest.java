@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -46,7 +47,7 @@ final class DeposedLeaderTest {
 
     private static void deposeTimeAndAgain(EnsembleSettings settings, List<Request> question) throws Exception {
         assumeTrue(settings.kind() == ServerKind.PADDOCK, "ZooKeeper does not promise this");
-        FaultTrial.run(settings, ensemble -> {
+        FaultTrial.run(settings, Set.of(1), ensemble -> {
             try (OfficialClient maker = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
                 maker.zookeeper().create(PATH, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
@@ -93,7 +94,7 @@ final class DeposedLeaderTest {
             throws IOException, InterruptedException {
         Deadline deadline = Deadline.in(FaultTrial.TIMEOUT);
         while (true) {
-            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
+            ServerProcess leader = Operator.makeLeader(ensemble, 1);
             try {
                 while (clients.size() < CLIENTS) {
                     clients.add(RawClient.openSessionOnce(leader.address(), TIMEOUT_MS));

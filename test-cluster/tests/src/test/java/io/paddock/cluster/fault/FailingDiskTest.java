@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Set;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -36,7 +37,7 @@ final class FailingDiskTest {
 
     @Test
     void aStandaloneServerLogsTheReasonStopsAndLosesNoAcknowledgedWrite() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), ensemble -> {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), Set.of(1), ensemble -> {
             ServerProcess server = ensemble.server(1);
             int acknowledged = writeUntilItFails(server);
 
@@ -96,10 +97,10 @@ final class FailingDiskTest {
     void aLeaderWhoseDiskFailsIsReplacedAndReturnsWhenItHasSpace() throws Exception {
         EnsembleSettings settings = FaultTrial.settings();
         assumeTrue(settings.kind() == ServerKind.PADDOCK, "ZooKeeper does not stop with this status");
-        FaultTrial.run(settings, ensemble -> {
+        FaultTrial.run(settings, Set.of(1), ensemble -> {
             try (Workload workload = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS)) {
                 workload.awaitRounds(ROUNDS, soon());
-                ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
+                ServerProcess leader = Operator.makeLeader(ensemble, 1);
 
                 limitFiles(leader);
                 workload.awaitRounds(ROUNDS, soon());

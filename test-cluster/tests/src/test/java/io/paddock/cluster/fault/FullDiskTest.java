@@ -10,9 +10,9 @@ import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -58,7 +58,8 @@ final class FullDiskTest {
     @Test
     void growthIsRejectedOnlyWhileNoQuorumHasRoom() throws Exception {
         int httpPort = FreePorts.next();
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
             ServerProcess roomy = ensemble.server(1);
             ServerProcess full = ensemble.server(2);
             roomy.startWith(List.of(
@@ -92,9 +93,9 @@ final class FullDiskTest {
 
     private void assertThatTheReasonIsGiven(ServerProcess server, int httpPort) throws Exception {
         String reason = "writes that add data, because the disk of server 2 is nearly full";
-        ShellProgram shell = new ShellProgram(server.connectString());
+        String address = server.connectString();
         String backup = directory.resolve("backup").toString();
-        shell.run("snapshot", "save", backup);
+        EmbeddedShell.outputOf(address, "snapshot", "save", backup);
         HttpRequest put = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort + "/v1/znodes/a"))
                 .header(
                         "Authorization",
@@ -106,10 +107,10 @@ final class FullDiskTest {
         assertThat(List.of(
                         reply.body(),
                         Files.readString(server.log()),
-                        shell.run("create", "/b"),
-                        shell.run("cp", "/a", "/b"),
-                        shell.run("health", "-p"),
-                        shell.run("snapshot", "restore", "--yes", backup)))
+                        EmbeddedShell.outputOf(address, "create", "/b"),
+                        EmbeddedShell.outputOf(address, "cp", "/a", "/b"),
+                        EmbeddedShell.outputOf(address, "health", "-p"),
+                        EmbeddedShell.outputOf(address, "snapshot", "restore", "--yes", backup)))
                 .allSatisfy(text -> assertThat(text).contains(reason));
         assertThat(reply.statusCode()).isEqualTo(507);
     }

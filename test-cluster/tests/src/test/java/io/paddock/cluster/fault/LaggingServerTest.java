@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.cluster.ensemble.EnsembleExtension;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.apache.zookeeper.AsyncCallback.StatCallback;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -35,12 +38,12 @@ final class LaggingServerTest {
     private static final int SESSION_TIMEOUT_MS = 40_000;
     private static final int NODES = 50;
     private static final int DATA_BYTES = 50_000;
-    private static final int ROUNDS = 12;
     private static final int SNAPSHOTS = 2;
     private static final long SEED = 20_261_122;
 
     @RegisterExtension
     static final EnsembleExtension SERVERS = new EnsembleExtension(FaultTrial.settings()
+            .embedded()
             .withConfig("paddock.snapshotLogBytes", "1m")
             .withConfig("paddock.logEntriesKept", "5"));
 
@@ -57,10 +60,16 @@ final class LaggingServerTest {
             makeNodes(client.zookeeper());
             ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
             ServerProcess follower = otherThan(leader, ensemble);
+            ServerJvm.restart(follower);
             int logged = logOf(follower).length();
-
-            follower.kill9();
-            for (int round = 0; round < ROUNDS; round++) {
+            ServerJvm.kill9(follower);
+            writeAll(client.zookeeper(), random, 0);
+            long missed = Long.parseLong(leader.words().digests().get("applied_index"));
+            Deadline deadline = soon();
+            for (int round = 1; firstLogIndex(ensemble) <= missed; round++) {
+                assertThat(deadline.hasPassed())
+                        .as("no purge before the deadline")
+                        .isFalse();
                 writeAll(client.zookeeper(), random, round);
             }
             follower.start();
@@ -70,8 +79,20 @@ final class LaggingServerTest {
             assertThat(lastDataOn(follower)).isEqualTo(lastDataOn(leader));
             assertThat(logOf(follower).substring(logged))
                     .as("the log of the server that caught up, with what it was sent")
-                    .containsIgnoringCase("snapshot");
+                    .contains("replaces the log");
         }
+    }
+
+    /** Returns the lowest index in the logs of the running servers. */
+    private static long firstLogIndex(LocalEnsemble ensemble) {
+        return ensemble.servers().stream()
+                .filter(ServerProcess::isAlive)
+                .map(server -> server.dataFolder().resolve("raft").toFile().listFiles(File::isDirectory)[0])
+                .flatMap(log -> Stream.of(new File(log, "current").list()))
+                .filter(name -> name.matches("log_(inprogress_[0-9]+|[0-9]+-[0-9]+)"))
+                .mapToLong(name -> Long.parseLong(name.replaceAll("log_(inprogress_)?|-.*", "")))
+                .min()
+                .orElse(0);
     }
 
     @Test
@@ -79,6 +100,7 @@ final class LaggingServerTest {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         ServerProcess follower = otherThan(leader, ensemble);
+        ServerJvm.restart(follower);
         int logged = logOf(follower).length();
         try (OfficialClient client = OfficialClient.connect(leader.connectString(), SESSION_TIMEOUT_MS)) {
             Random random = new Random(SEED);
@@ -128,7 +150,7 @@ final class LaggingServerTest {
             makeNodes(client.zookeeper());
             writeAll(client.zookeeper(), new Random(SEED), 0);
             ServerProcess wiped = otherThan(ensemble.awaitLeader(FaultTrial.TIMEOUT), ensemble);
-            wiped.kill9();
+            wiped.stop();
             wiped.wipe();
 
             wiped.start();

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleExtension;
 import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ final class LostDataTest {
     private static final String HEALED = "it votes again";
 
     @RegisterExtension
-    static final EnsembleExtension SERVERS = new EnsembleExtension(EnsembleSettings.of(ServerKind.PADDOCK, 3));
+    static final EnsembleExtension SERVERS =
+            new EnsembleExtension(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded());
 
     private final ServerProcess one = SERVERS.ensemble().server(1);
     private final ServerProcess two = SERVERS.ensemble().server(2);
@@ -31,21 +33,22 @@ final class LostDataTest {
 
     @Test
     void anOldCopyDoesNotVoteAtItsSecondStartEitherAndHealsWhenTheOthersHaveALeader() throws Exception {
+        ServerJvm.restart(one);
         three.stop();
         Path copy = three.copyData();
         three.start();
         createAt(three, "/before", DATA);
         two.stop();
         createAt(three, "/acknowledged", DATA);
-        one.kill9();
-        three.kill9();
+        ServerJvm.kill9(one);
+        three.stop();
         three.putBack(copy);
         int logged = logOf(three).length();
 
         two.start();
-        three.start();
+        ServerJvm.start(three);
         awaitLog(three, logged, "server 3 has lost its data");
-        three.kill9();
+        ServerJvm.kill9(three);
         logged = logOf(three).length();
         three.start();
         awaitLog(three, logged, WAITS + ": servers [1] are not taking part");
@@ -61,7 +64,7 @@ final class LostDataTest {
     void twoWipedServersWaitForTheDecisionOfAnOperatorAndThenTakeTheDataOfTheThird() throws Exception {
         createAt(one, "/kept", DATA);
         for (ServerProcess server : List.of(two, three)) {
-            server.kill9();
+            server.stop();
             server.wipe();
         }
         int loggedByTwo = logOf(two).length();
@@ -84,23 +87,28 @@ final class LostDataTest {
     @Test
     void theNextServerCanBeReplacedAsSoonAsOneReportsItsMode() throws Exception {
         byte[] large = new byte[500_000];
-        ServerProcess leader = SERVERS.ensemble().awaitLeader(FaultTrial.TIMEOUT);
+        ServerJvm.restart(one);
+        ServerProcess leader = Operator.makeLeader(SERVERS.ensemble(), one.id());
         for (int i = 0; i < 30; i++) {
             createAt(leader, "/large-" + i, large);
         }
         SERVERS.ensemble().awaitServing();
 
-        for (ServerProcess server : List.of(SERVERS.ensemble().server(leader.id() % 3 + 1), leader)) {
-            server.kill9();
-            server.wipe();
-            server.start();
-            server.awaitServing(FaultTrial.soon());
-        }
+        two.stop();
+        replaceDisk(two);
+        ServerJvm.kill9(leader);
+        replaceDisk(leader);
 
         assertThat(read(leader, "/large-29")).isEqualTo(large);
         try (Runbook runbook = new Runbook("lost-disk.md")) {
             runbook.awaitNext(
                     leader, report -> report.contains("The ensemble serves clients, and can lose 1 more server."));
         }
+    }
+
+    private static void replaceDisk(ServerProcess server) throws Exception {
+        server.wipe();
+        server.start();
+        server.awaitServing(FaultTrial.soon());
     }
 }

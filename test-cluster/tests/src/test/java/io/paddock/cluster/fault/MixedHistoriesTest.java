@@ -77,11 +77,11 @@ final class MixedHistoriesTest {
 
     @Test
     void anOperatorKeepsTheOldEnsembleAfterARecoveryAndCopiesASubtreeOfTheOther() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded(), ensemble -> {
             ServerProcess alone = ensemble.server(1);
             ServerProcess old = ensemble.server(2);
-            old.kill9();
-            ensemble.server(3).kill9();
+            old.stop();
+            ensemble.server(3).stop();
             awaitProposal(alone);
             recover(alone, 0, "--from", "1", "--yes");
             createAt(alone, "/new", DATA);

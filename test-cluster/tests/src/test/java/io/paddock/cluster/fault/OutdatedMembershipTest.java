@@ -10,18 +10,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.LogDamage;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.membership.Administrator;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Servers whose files or logs show members that the ensemble does not have. */
 final class OutdatedMembershipTest {
     private static final byte[] DATA = {1};
-    private static final EnsembleSettings THREE = Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 3));
+    private static final EnsembleSettings THREE =
+            Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded());
 
     @Test
     void aLineThatNamesAServerOfAnotherEnsembleOnlyCausesAWarning() throws Exception {
@@ -55,15 +58,15 @@ final class OutdatedMembershipTest {
             createAt(founder, "/first", DATA);
             add(ensemble, ensemble.server(2));
             add(ensemble, ensemble.server(3));
-            founder.kill9();
+            founder.stop();
             createAt(ensemble.awaitLeader(FaultTrial.TIMEOUT), "/later", DATA);
 
             founder.wipe();
             Files.writeString(founder.config(), alone);
             int logged = logOf(founder).length();
-            founder.start();
+            ServerJvm.start(founder);
             awaitLog(founder, logged, "it does not vote until it has caught up");
-            founder.kill9();
+            ServerJvm.kill9(founder);
             founder.start();
 
             assertThat(read(founder, "/later")).isEqualTo(DATA);
@@ -94,7 +97,7 @@ final class OutdatedMembershipTest {
 
     @Test
     void aQuorumServesAlthoughOneOfItsLogsAndThenAWipedServersFileMissAReplacement() throws Exception {
-        FaultTrial.run(THREE, ensemble -> {
+        FaultTrial.run(THREE, Set.of(1), ensemble -> {
             ServerProcess one = ensemble.server(1);
             ServerProcess three = ensemble.server(3);
             String outdated = Files.readString(one.config());
@@ -105,8 +108,8 @@ final class OutdatedMembershipTest {
             try (Administrator admin = Administrator.connect(one.connectString())) {
                 admin.remove(2);
             }
-            ensemble.server(2).kill9();
-            one.kill9();
+            ensemble.server(2).stop();
+            ServerJvm.kill9(one);
 
             String line = ensemble.line(4, "participant");
             Files.writeString(three.config(), Files.readString(three.config()).replaceAll("(?m)^server[.]2=.*", line));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleExtension;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.membership.Administrator;
 import io.paddock.cluster.workload.Workload;
@@ -24,7 +25,8 @@ final class ReconfigUnderLoadTest {
     private static final int FOUR = 4;
 
     @RegisterExtension
-    static final EnsembleExtension SERVERS = new EnsembleExtension(Administrator.admittedTo(FaultTrial.settings()));
+    static final EnsembleExtension SERVERS =
+            new EnsembleExtension(Administrator.admittedTo(FaultTrial.settings().embedded()));
 
     @BeforeAll
     static void awaitConfiguration() throws InterruptedException {
@@ -91,19 +93,24 @@ final class ReconfigUnderLoadTest {
     void aRestartWithTheOldFilesKeepsTheNewMembers() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess four = prepareFour(ensemble);
+        ServerProcess removed = follower(ensemble);
+        for (ServerProcess server : running(ensemble)) {
+            if (server != removed) {
+                ServerJvm.restart(server);
+            }
+        }
         try (Workload load = Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS)) {
             String config;
-            ServerProcess removed = follower(ensemble);
             try (Administrator admin = Administrator.connect(ensemble.connectString())) {
-                four.start();
+                ServerJvm.start(four);
                 admin.add(ensemble.line(FOUR, "participant"));
-                removed.kill9();
+                removed.stop();
                 config = admin.remove(removed.id());
             }
             List<ServerProcess> members =
                     ensemble.servers().stream().filter(it -> it != removed).toList();
             for (ServerProcess server : members) {
-                server.kill9();
+                ServerJvm.kill9(server);
             }
 
             for (ServerProcess server : ensemble.servers()) {
@@ -130,13 +137,15 @@ final class ReconfigUnderLoadTest {
     void aNewServerTakesTheIdOfADeadOneAtAnotherAddress() throws Exception {
         LocalEnsemble ensemble = SERVERS.ensemble();
         ServerProcess dead = follower(ensemble);
+        ServerProcess leader = ensemble.server(dead.id() % 3 + 1);
+        ServerJvm.restart(leader);
         String others = running(ensemble).stream()
                 .filter(server -> server != dead)
                 .map(ServerProcess::connectString)
                 .collect(Collectors.joining(","));
         try (Workload load = Workload.start(others, FaultTrial.CLIENTS, SESSION_TIMEOUT_MS);
                 Administrator admin = Administrator.connect(others)) {
-            dead.kill9();
+            dead.stop();
             admin.remove(dead.id());
             load.awaitRounds(ROUNDS, FaultTrial.soon());
             ServerProcess replacement = ensemble.prepareElsewhere(dead.id());
@@ -145,8 +154,8 @@ final class ReconfigUnderLoadTest {
             admin.add(ensemble.line(dead.id(), "participant"));
             replacement.awaitRole("follower", FaultTrial.soon());
             load.awaitRounds(ROUNDS, FaultTrial.soon());
-            ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
-            leader.kill9();
+            Operator.makeLeader(ensemble, leader.id());
+            ServerJvm.kill9(leader);
             load.awaitRounds(ROUNDS, FaultTrial.soon());
             leader.start();
             leader.awaitServing(FaultTrial.soon());
@@ -164,7 +173,7 @@ final class ReconfigUnderLoadTest {
         try (Administrator admin = Administrator.connect(ensemble.connectString())) {
             admin.remove(FOUR);
         }
-        ensemble.server(FOUR).kill9();
+        ensemble.server(FOUR).stop();
         ensemble.awaitLeader(FaultTrial.TIMEOUT);
     }
 

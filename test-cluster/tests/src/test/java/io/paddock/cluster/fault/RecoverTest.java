@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.LogDamage;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +29,8 @@ final class RecoverTest {
 
     private static final byte[] DATA = {1};
     private static final int NOT_STARTED = 1;
-    private static final EnsembleSettings THREE = EnsembleSettings.of(ServerKind.PADDOCK, 3);
+    private static final EnsembleSettings THREE =
+            EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded();
 
     @Test
     void theLastServerContinuesAndAnOldOneGivesUpItsCopy() throws Exception {
@@ -36,8 +39,9 @@ final class RecoverTest {
             ServerProcess old = ensemble.server(2);
             ServerProcess replaced = ensemble.server(3);
             createAt(last, "/kept", DATA);
-            old.kill9();
-            replaced.kill9();
+            old.stop();
+            replaced.stop();
+            Operator.awaitOutage(last);
 
             try (Runbook lostQuorum = new Runbook("lost-quorum.md");
                     Runbook returning = new Runbook("fenced-server.md")) {
@@ -62,7 +66,7 @@ final class RecoverTest {
 
     @Test
     void serversThatHaveAllLostTheirLogsContinueFromAStore() throws Exception {
-        FaultTrial.run(THREE.embedded(), ensemble -> {
+        FaultTrial.run(THREE, ensemble -> {
             loseAllLogs(ensemble);
             for (ServerProcess server : ensemble.servers()) {
                 server.start();
@@ -81,7 +85,7 @@ final class RecoverTest {
 
     @Test
     void allowWipedServerContinuesFromAStoreToo() throws Exception {
-        FaultTrial.run(THREE.embedded(), ensemble -> {
+        FaultTrial.run(THREE, ensemble -> {
             loseAllLogs(ensemble);
 
             for (ServerProcess server : ensemble.servers()) {
@@ -115,7 +119,7 @@ final class RecoverTest {
 
     @Test
     void aStandaloneServerWithACorruptLogContinuesFromItsStore() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), ensemble -> {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded(), ensemble -> {
             ServerProcess server = ensemble.server(1);
             createAt(server, "/kept", DATA);
             server.stop();
@@ -123,6 +127,7 @@ final class RecoverTest {
 
             // The store has the corrupt entry, so the server cannot truncate the log.
             Files.move(mark, server.dataFolder().resolveSibling("flushed"));
+            ServerJvm.start(server);
             assertRejectsItsLog(server);
             try (Runbook runbook = new Runbook("standalone-log.md")) {
                 assertThat(runbook.next(server)).contains("--from 1 " + server.config());
@@ -137,12 +142,13 @@ final class RecoverTest {
 
     @Test
     void aStandaloneServerWithoutItsFlushMarkKeepsTheEntriesBeforeACorruptOne() throws Exception {
-        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), ensemble -> {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1), Set.of(1), ensemble -> {
             ServerProcess server = ensemble.server(1);
             createAt(server, "/kept", DATA);
             createAt(server, "/last", DATA);
-            server.kill9();
+            ServerJvm.kill9(server);
             Path mark = LogDamage.in(server).orElseThrow().resolveSibling("flushed");
+            server.start();
             assertRejectsItsLog(server);
 
             Files.move(mark, server.dataFolder().resolveSibling("flushed"));
@@ -175,7 +181,10 @@ final class RecoverTest {
     @Test
     void aFencedObserverGivesUpItsCopyWhileItRuns() throws Exception {
         FaultTrial.run(
-                EnsembleSettings.of(ServerKind.PADDOCK, 1).withObservers(1).withConfig("standaloneEnabled", "false"),
+                EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                        .embedded()
+                        .withObservers(1)
+                        .withConfig("standaloneEnabled", "false"),
                 ensemble -> {
                     ServerProcess voter = ensemble.server(1);
                     ServerProcess observer = ensemble.server(2);
@@ -184,8 +193,8 @@ final class RecoverTest {
                     voter.start();
                     createAt(voter, "/lost", DATA);
                     read(observer, "/lost");
-                    observer.kill9();
-                    voter.kill9();
+                    observer.stop();
+                    voter.stop();
                     voter.putBack(copy);
                     voter.start();
                     createAt(voter, "/kept", DATA);
@@ -202,7 +211,6 @@ final class RecoverTest {
     }
 
     private static void assertRejectsItsLog(ServerProcess server) throws Exception {
-        server.start();
         assertThat(server.awaitExit(soon())).isEqualTo(NOT_STARTED);
         assertThat(logOf(server)).contains("the log is damaged", "runbooks/standalone-log.md");
     }

@@ -40,6 +40,8 @@ public final class RecoverTool {
 
     /** Waits until the command proposes an order, and returns its output. */
     static String awaitProposal(ServerProcess server) throws IOException, InterruptedException {
+        // Each run costs a JVM, and proposes nothing while the server serves.
+        Operator.awaitOutage(server);
         Deadline deadline = FaultTrial.soon();
         String output;
         do {

@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** An operator restores the volumes of all voters, but not that of the observer. */
@@ -45,11 +47,11 @@ final class RestoredVolumesTest {
 
     @Test
     void anObserverThatKnowsMoreThanCopiesOfOneMomentStopsNoVoter() throws Exception {
-        FaultTrial.run(WITH_OBSERVER, ensemble -> {
+        FaultTrial.run(WITH_OBSERVER, Set.of(1, 2, 3, 4), ensemble -> {
             List<ServerProcess> voters = ensemble.servers().subList(0, 3);
             List<Path> copies = new ArrayList<>();
             for (ServerProcess voter : voters) {
-                voter.kill9();
+                ServerJvm.kill9(voter);
                 copies.add(voter.copyData());
             }
             for (ServerProcess voter : voters) {
@@ -103,8 +105,10 @@ final class RestoredVolumesTest {
 
     private static void restore(LocalEnsemble ensemble, List<Path> copies) throws Exception {
         createAt(ensemble.server(4), "/lost", DATA);
-        for (ServerProcess server : ensemble.servers()) {
-            server.kill9();
+        // The observer goes first, so that it learns of no term that the stopping voters begin.
+        ServerJvm.kill9(ensemble.server(4));
+        for (ServerProcess voter : ensemble.servers().subList(0, 3)) {
+            voter.stop();
         }
         putBack(ensemble, copies);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
@@ -27,12 +28,13 @@ final class DeployedLinesTest {
     /** The steps of Pravega's operator, whose first server begins alone. */
     @Test
     void anObserverIsAddedBeforeItRunsAndItsDynamicFileShowsTheVoteThatItGetsLater() throws Exception {
-        EnsembleSettings settings = Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 1))
+        EnsembleSettings settings = Administrator.admittedTo(
+                        EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded())
                 .withConfig("standaloneEnabled", "false");
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
             ServerProcess first = ensemble.server(1);
             Path firstFile = useDynamicFile(first, List.of(ensemble.line(1, "participant")));
-            first.start();
+            ServerJvm.start(first);
             ensemble.awaitConfiguration();
             try (Administrator admin = Administrator.connect(first.connectString())) {
                 ServerProcess second = addAbsentObserver(ensemble, admin);
@@ -51,7 +53,7 @@ final class DeployedLinesTest {
                 admin.add(ensemble.line(3, "participant"));
                 awaitLine(thirdFile, ensemble.line(3, "participant"));
 
-                first.kill9();
+                ServerJvm.kill9(first);
                 assertThat(ensemble.awaitLeader(TIMEOUT)).isIn(second, third);
             }
         }
@@ -59,8 +61,8 @@ final class DeployedLinesTest {
 
     @Test
     void reconfigUpdatesAWritableZooCfgAndKeepsItsLinkAndMode() throws Exception {
-        try (LocalEnsemble ensemble =
-                        LocalEnsemble.start(Administrator.admittedTo(EnsembleSettings.of(ServerKind.PADDOCK, 2)));
+        try (LocalEnsemble ensemble = LocalEnsemble.start(Administrator.admittedTo(
+                        EnsembleSettings.of(ServerKind.PADDOCK, 2).embedded()));
                 Administrator admin = Administrator.connect(ensemble.connectString())) {
             ensemble.awaitConfiguration();
             Path link = ensemble.server(1).config();
@@ -114,7 +116,7 @@ final class DeployedLinesTest {
     @ValueSource(strings = {"false", "true"})
     void clientsGetReachableAddressesIfEachServerListsItselfAtAllAddresses(String reconfigEnabled) throws Exception {
         EnsembleSettings settings =
-                EnsembleSettings.of(ServerKind.PADDOCK, 2).withConfig("reconfigEnabled", reconfigEnabled);
+                EnsembleSettings.of(ServerKind.PADDOCK, 2).embedded().withConfig("reconfigEnabled", reconfigEnabled);
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
             for (ServerProcess server : ensemble.servers()) {
                 renameHost(server, server.id(), "0.0.0.0");

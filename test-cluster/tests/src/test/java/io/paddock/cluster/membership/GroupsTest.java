@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
@@ -25,9 +26,8 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Ensembles with {@code group.G} and {@code weight.N}, on ZooKeeper too where it has the same operations. */
 final class GroupsTest {
@@ -35,13 +35,31 @@ final class GroupsTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     /** Kubernetes starts each pod of Altinity's manifest when the previous one is ready. */
-    @ParameterizedTest
-    @EnumSource(ServerKind.class)
-    void aHeavyServerServesAloneAndAReconfigMovesItsWeight(ServerKind kind) throws Exception {
+    @Test
+    void aHeavyServerServesAloneAndAReconfigMovesItsWeight() throws Exception {
+        moveTheWeight(ServerKind.PADDOCK);
+    }
+
+    @Test
+    void nineServersServeWithTwoInEachOfTwoGroups() throws Exception {
+        serveWithFourOfNine(ServerKind.PADDOCK);
+    }
+
+    /** Starts no Paddock. It shows that the expectations of the two tests above are ZooKeeper's behaviour. */
+    @Test
+    @Tag("release")
+    void zooKeeperTreatsWeightsAndGroupsInTheSameWay() throws Exception {
+        moveTheWeight(ServerKind.ZOOKEEPER);
+        serveWithFourOfNine(ServerKind.ZOOKEEPER);
+    }
+
+    private static void moveTheWeight(ServerKind kind) throws Exception {
         run(Administrator.admittedTo(heavyFirst(kind)), ensemble -> {
             start(ensemble, 1);
             create(ensemble.server(1), "/alone");
-            start(ensemble, 2, 3);
+            ServerJvm.start(ensemble.server(2));
+            start(ensemble, 3);
+            ensemble.awaitServing();
             ensemble.awaitConfiguration();
             try (Administrator admin = Administrator.connect(ensemble.server(3).connectString())) {
                 String lines = "\ngroup.1=1:2:3\nweight.1=10\nweight.2=1\nweight.3=1\nversion=";
@@ -60,17 +78,15 @@ final class GroupsTest {
                         .contains("\ngroup.1=1:2\ngroup.2=3\nweight.1=1\nweight.2=5\nweight.3=0\nversion=");
             }
             create(ensemble.server(2), "/alone/moved");
-            ensemble.server(2).kill9();
+            ServerJvm.kill9(ensemble.server(2));
             awaitOutage(ensemble, 1, 3);
-            kill(ensemble, 1, 3);
+            stop(ensemble, 1, 3);
             start(ensemble, 2);
             create(ensemble.server(2), "/alone/moved/again");
         });
     }
 
-    @ParameterizedTest
-    @EnumSource(ServerKind.class)
-    void nineServersServeWithTwoInEachOfTwoGroups(ServerKind kind) throws Exception {
+    private static void serveWithFourOfNine(ServerKind kind) throws Exception {
         run(
                 EnsembleSettings.of(kind, 9)
                         .embedded()
@@ -92,7 +108,7 @@ final class GroupsTest {
 
     @Test
     void editedFilesTakeEffectOnceTheUpgradeIsFinalized() throws Exception {
-        run(EnsembleSettings.of(ServerKind.PADDOCK, 3), ensemble -> {
+        run(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded(), ensemble -> {
             Optional<ReleasedBuild> earlier = Optional.of(ReleasedBuild.of(ReleasedBuild.THIRD));
             ensemble.servers().forEach(server -> server.install(earlier));
             start(ensemble, 1, 2, 3);
@@ -116,7 +132,7 @@ final class GroupsTest {
 
             awaitOutput(ensemble.server(1), "weight.1=10", "config");
             awaitOutput(ensemble.server(1), "can lose server 2 or 3, but not server 1.", "health", "-p");
-            kill(ensemble, 2, 3);
+            stop(ensemble, 2, 3);
             ensemble.server(1).awaitRole("leader", soon());
             create(ensemble.server(1), "/old/alone");
         });
@@ -147,7 +163,7 @@ final class GroupsTest {
 
                 admin.replace(lines(ensemble, 3, 4, 5) + "group.1=3,group.2=4,group.3=5");
 
-                kill(ensemble, 1, 2);
+                stop(ensemble, 1, 2);
                 awaitOutput(ensemble.server(3), "It can lose all of group 1, 2 or 3 instead.", "health", "-p");
                 soon().await(
                                 "the file has the groups",
@@ -164,7 +180,9 @@ final class GroupsTest {
     void aRestoredBackupLeavesTheWeightsAndAWipedQuorumOfOneNeedsConsent() throws Exception {
         run(heavyFirst(ServerKind.PADDOCK), ensemble -> {
             ServerProcess heavy = ensemble.server(1);
-            start(ensemble, 1, 2, 3);
+            ServerJvm.start(heavy);
+            heavy.awaitServing(soon());
+            start(ensemble, 2, 3);
             create(heavy, "/saved");
             String backup = ensemble.folder().resolve("backup").toString();
             shell(heavy, "snapshot", "save", backup);
@@ -177,12 +195,12 @@ final class GroupsTest {
             create(ensemble.server(2), "/saved/later");
             assertThat(shell(heavy, "config")).contains("weight.1=7");
 
-            heavy.kill9();
+            ServerJvm.kill9(heavy);
             heavy.wipe();
             heavy.start();
             soon().await("it names the cause", () -> read(heavy.log()).contains("only this server may have had"));
             awaitOutage(ensemble, 1, 2, 3);
-            heavy.kill9();
+            heavy.stop();
             Files.writeString(heavy.config(), "paddock.allowWipedServer=true\n", StandardOpenOption.APPEND);
             start(ensemble, 1);
             create(heavy, "/saved/later/recovered");
@@ -209,18 +227,19 @@ final class GroupsTest {
                 Files.writeString(server.config(), read(server.config()).replaceAll("(group|weight)\\.1=.*", ""));
             }
             awaitOutput(ensemble.server(3), "can lose 1 ", "health", "-p");
-            first.kill9();
+            first.stop();
             first.wipe();
             Files.writeString(first.config(), whole);
             start(ensemble, 1);
             create(first, "/standalone/grown");
-            kill(ensemble, 2, 3);
+            stop(ensemble, 2, 3);
             awaitOutage(ensemble, 1);
         });
     }
 
     private static EnsembleSettings heavyFirst(ServerKind kind) {
         return EnsembleSettings.of(kind, 3)
+                .embedded()
                 .withConfig("standaloneEnabled", "false")
                 .withConfig("group.1", "1:2:3")
                 .withConfig("weight.1", "10");
@@ -249,12 +268,6 @@ final class GroupsTest {
         }
         for (int id : ids) {
             ensemble.server(id).awaitServing(soon());
-        }
-    }
-
-    private static void kill(LocalEnsemble ensemble, int... ids) throws InterruptedException {
-        for (int id : ids) {
-            ensemble.server(id).kill9();
         }
     }
 

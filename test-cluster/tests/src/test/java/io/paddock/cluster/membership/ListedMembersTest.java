@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
@@ -28,7 +29,8 @@ final class ListedMembersTest {
 
     @Test
     void aStandaloneServerGrowsToAnEnsembleAndShrinksAgain() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
             fillAlone(ensemble.server(1));
 
             for (ServerProcess server : ensemble.servers()) {
@@ -37,18 +39,18 @@ final class ListedMembersTest {
             awaitMembers(ensemble.server(3), "1", "2", "3");
             assertThat(dataAt(ensemble.server(3))).isEqualTo("before");
 
-            ensemble.server(3).kill9();
-            for (int id : List.of(1, 2)) {
-                list(ensemble.server(id), "server\\.3=.*");
-                ensemble.server(id).stop();
-                ensemble.server(id).start();
-            }
+            ensemble.server(3).stop();
+            list(ensemble.server(1), "server\\.3=.*");
+            ensemble.server(1).stop();
+            ensemble.server(1).start();
+            list(ensemble.server(2), "server\\.3=.*");
+            ServerJvm.restart(ensemble.server(2));
             awaitMembers(ensemble.server(2), "1", "2");
 
-            ensemble.server(1).kill9();
-            ensemble.server(2).kill9();
+            ServerJvm.kill9(ensemble.server(2));
+            ensemble.server(1).stop();
             list(ensemble.server(2), "server\\..*");
-            ensemble.server(2).start();
+            ServerJvm.start(ensemble.server(2));
             assertThat(ensemble.server(2).awaitExit(Deadline.in(TIMEOUT))).isEqualTo(NOT_STARTED);
             assertThat(Files.readString(ensemble.server(2).log()))
                     .contains("Paddock cannot start: the data belongs to the ensemble of servers 1 2");
@@ -61,14 +63,15 @@ final class ListedMembersTest {
 
     @Test
     void anEnsembleFoundedWithoutAServerDoesNotReplaceItsData() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
             ServerProcess old = ensemble.server(1);
             fillAlone(old);
             ensemble.server(2).start();
             ensemble.server(3).start();
             ensemble.awaitServing();
 
-            old.start();
+            ServerJvm.start(old);
 
             assertThat(old.awaitExit(Deadline.in(TIMEOUT))).isEqualTo(NOT_STARTED);
             assertThat(Files.readString(old.log())).contains("the other servers have formed an ensemble without it");

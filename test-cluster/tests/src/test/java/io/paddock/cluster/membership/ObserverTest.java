@@ -31,8 +31,11 @@ final class ObserverTest {
     private static final int OBSERVER = 4;
 
     @RegisterExtension
-    private static final EnsembleExtension RUNNING = new EnsembleExtension(
-            EnsembleSettings.of(KindsUnderTest.first(), 3).withObservers(1).withConfig("maxSessionTimeout", "60000"));
+    private static final EnsembleExtension RUNNING =
+            new EnsembleExtension(EnsembleSettings.of(KindsUnderTest.first(), 3)
+                    .embedded()
+                    .withObservers(1)
+                    .withConfig("maxSessionTimeout", "60000"));
 
     @Test
     void anObserverReportsItsRole() throws Exception {
@@ -96,13 +99,13 @@ final class ObserverTest {
         ServerProcess first = followers.get(0);
         ServerProcess second = followers.get(1);
 
-        observer.kill9();
-        first.kill9();
+        observer.stop();
+        first.stop();
         writeAt(second);
         observer.start();
         observer.awaitServing(Deadline.in(TIMEOUT));
         writeAt(observer);
-        second.kill9();
+        second.stop();
         Deadline.in(TIMEOUT)
                 .await(
                         "one voter of three and an observer lead nobody",

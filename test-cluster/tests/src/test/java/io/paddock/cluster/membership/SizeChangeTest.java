@@ -28,7 +28,8 @@ final class SizeChangeTest {
 
     @Test
     void anEnsembleFollowsItsFilesFromThreeServersToFiveAndBackWithoutARestart() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3));
+        try (LocalEnsemble ensemble = LocalEnsemble.start(
+                        EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded());
                 Administrator client =
                         Administrator.withoutRights(ensemble.server(1).connectString())) {
             ServerProcess first = ensemble.server(1);
@@ -47,8 +48,8 @@ final class SizeChangeTest {
             removeTwoAndAddThemWithTheirOldData(ensemble, client);
 
             // With server 4 removed first, two of the remaining four would be down.
-            ensemble.server(3).kill9();
-            ensemble.server(5).kill9();
+            ensemble.server(3).stop();
+            ensemble.server(5).stop();
             list(ensemble, ensemble.servers(), 3);
             awaitMembers(client, 3);
             ensemble.server(4).stop();
@@ -73,7 +74,7 @@ final class SizeChangeTest {
             throws Exception {
         List<ServerProcess> removed = ensemble.servers().subList(3, 5);
         for (ServerProcess server : removed) {
-            server.kill9();
+            server.stop();
         }
         list(ensemble, ensemble.servers().subList(0, 3), 3);
         awaitMembers(client, 3);

@@ -11,6 +11,7 @@ import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
+import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
@@ -60,6 +61,7 @@ final class PastModelTest {
     @Test
     void thePastEqualsTheModelAcrossAnUpgradeSnapshotsACrashARecoveryAndARestore() throws Exception {
         ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3)
+                .embedded()
                 .withSteadyLeader()
                 .withConfig(
                         "DigestAuthenticationProvider.superDigest", DigestIds.idOf(LOGIN, DigestIds.DEFAULT_ALGORITHM))
@@ -91,17 +93,18 @@ final class PastModelTest {
         // The leader gets the new release when it loses its data, which saves a start and an election.
         ServerProcess wiped = leader();
         ServerProcess crashed = ensemble.server(wiped.id() % 3 + 1);
-        for (ServerProcess server : List.of(crashed, ensemble.server(crashed.id() % 3 + 1))) {
-            server.stop();
-            server.install(Optional.empty());
-            start(server);
-        }
+        ServerProcess third = ensemble.server(crashed.id() % 3 + 1);
+        crashed.install(Optional.empty());
+        ServerJvm.restart(crashed);
+        third.stop();
+        third.install(Optional.empty());
+        start(third);
         write();
         purge();
         String backup = directory.resolve("backup").toString();
         shell(crashed).run("snapshot", "save", backup);
         long saved = model.states.lastKey();
-        crashed.kill9();
+        ServerJvm.kill9(crashed);
         write();
         start(crashed);
         wiped.stop();
