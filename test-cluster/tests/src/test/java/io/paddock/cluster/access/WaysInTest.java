@@ -59,7 +59,7 @@ final class WaysInTest {
     private static Certificates certificates;
 
     @BeforeAll
-    static void makeCertificates() throws IOException, InterruptedException {
+    static void makeCertificates() throws IOException {
         certificates = new Certificates(folder);
         certificates.make("server", "CN=server");
         certificates.make("app", "CN=app");

@@ -8,11 +8,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.Key;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Security;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -20,6 +23,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * Creates keys and certificates for a test in a temporary folder. Each owner has a key and a self-signed certificate
@@ -27,7 +31,6 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class Certificates {
     public static final String PASSWORD = "changeit";
-    private static final String HERE = "san=ip:127.0.0.1,dns:localhost";
     /** By default 10000, which costs servers and tests a tenth of a second whenever they open a key store. */
     private static final String ITERATIONS = "1";
 
@@ -44,94 +47,78 @@ public final class Certificates {
     }
 
     /** Creates a key and a self-signed certificate for 127.0.0.1; {@code owner} is an X.500 name. */
-    public void make(String alias, String owner) throws IOException, InterruptedException {
-        makePair(alias, owner, alias, HERE, "bc=ca:true");
+    public void make(String alias, String owner) throws IOException {
+        makeSelfSigned(alias, owner, Issuer.forLoopback());
     }
 
     /** Creates a key and a self-signed certificate for a host name, which may begin with a wildcard. */
-    public void makeFor(String alias, String owner, String host) throws IOException, InterruptedException {
-        makePair(alias, owner, alias, "san=dns:" + host, "bc=ca:true");
+    public void makeFor(String alias, String owner, String host) throws IOException {
+        makeSelfSigned(alias, owner, Issuer.forHost(host));
     }
 
     /**
      * Creates a key and a self-signed certificate that does not fit 127.0.0.1. Its name is the one that a reverse DNS lookup
      * of this address returns, which must not count (CVE-2026-24281).
      */
-    void makeForAnotherHost(String alias, String owner) throws IOException, InterruptedException {
-        makePair(alias, owner, alias, "san=dns:localhost", "bc=ca:true");
+    void makeForAnotherHost(String alias, String owner) throws IOException {
+        makeFor(alias, owner, "localhost");
     }
 
-    /** Creates the key and certificate in the key store of {@code holder}. */
-    private void makePair(String alias, String owner, String holder, String... extensions)
-            throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(List.of("-genkeypair", "-alias", alias, "-dname", owner));
-        arguments.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1", "-storetype", "PKCS12"));
-        arguments.addAll(List.of("-validity", "2"));
-        if (!holder.equals(alias)) {
-            arguments.addAll(List.of("-signer", holder));
+    private void makeSelfSigned(String alias, String owner, byte[] hosts) throws IOException {
+        try {
+            KeyPair pair = newPair();
+            X500Principal name = new X500Principal(owner);
+            Issuer self = new Issuer(name, pair.getPrivate());
+            saveKey(alias, pair, self.certify(name, pair.getPublic(), List.of(hosts, Issuer.maySign())));
+        } catch (GeneralSecurityException e) {
+            throw new IOException("cannot create the certificate " + alias, e);
         }
-        for (String extension : extensions) {
-            arguments.addAll(List.of("-ext", extension));
-        }
-        keytool(holder, arguments);
     }
 
     /**
      * Creates a key and a certificate signed by {@code signer}, whose key must exist.
      *
-     * @param revocations where to check for revocation, in the format of keytool's -ext
+     * @param revocations where to check for revocation: {@link Issuer#responderAt} and {@link Issuer#listAt}
      */
-    void makeSigned(String alias, String owner, String signer, String... revocations)
-            throws IOException, InterruptedException, GeneralSecurityException {
-        List<String> extensions = new ArrayList<>(List.of(revocations));
-        extensions.add(HERE);
-        makePair(alias, owner, signer, extensions.toArray(String[]::new));
-        KeyStore all = load(file(signer, "p12"));
-        KeyStore own = empty("PKCS12");
-        own.setKeyEntry(
-                alias,
-                all.getKey(alias, PASSWORD.toCharArray()),
-                PASSWORD.toCharArray(),
-                all.getCertificateChain(alias));
-        save(own, file(alias, "p12"));
+    void makeSigned(String alias, String owner, String signer, byte[]... revocations)
+            throws IOException, GeneralSecurityException {
+        List<byte[]> extensions = new ArrayList<>(List.of(revocations));
+        extensions.add(Issuer.forLoopback());
+        KeyPair pair = newPair();
+        Certificate signed = issuer(signer).certify(new X500Principal(owner), pair.getPublic(), extensions);
+        saveKey(alias, pair, signed, certificate(signer));
+    }
+
+    private static KeyPair newPair() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(new ECGenParameterSpec("secp256r1"));
+        return generator.generateKeyPair();
+    }
+
+    private void saveKey(String alias, KeyPair pair, Certificate... chain)
+            throws IOException, GeneralSecurityException {
+        KeyStore store = empty("PKCS12");
+        store.setKeyEntry(alias, pair.getPrivate(), PASSWORD.toCharArray(), chain);
+        save(store, file(alias, "p12"));
     }
 
     /** Returns the signer's revocation list, which contains the certificate of one owner. */
-    byte[] revocations(String signer, String revoked)
-            throws IOException, InterruptedException, GeneralSecurityException {
-        X509Certificate certificate =
-                (X509Certificate) load(file(revoked, "p12")).getCertificate(revoked);
-        Path list = file(signer, "crl");
-        keytool(
-                signer,
-                List.of(
-                        "-gencrl",
-                        "-id",
-                        certificate.getSerialNumber().toString(),
-                        "-alias",
-                        signer,
-                        "-file",
-                        list.toString()));
-        return Files.readAllBytes(list);
+    byte[] revocations(String signer, String revoked) throws IOException, GeneralSecurityException {
+        return issuer(signer).revoke(certificate(revoked));
     }
 
     /** Returns an OCSP responder for the certificates of a signer. */
     Responder responder(String signer) throws IOException, GeneralSecurityException {
-        KeyStore store = load(file(signer, "p12"));
-        return new Responder((PrivateKey) store.getKey(signer, PASSWORD.toCharArray()), (X509Certificate)
-                store.getCertificate(signer));
+        return new Responder(issuer(signer));
     }
 
-    private void keytool(String holder, List<String> arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
-        command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
-        ITERATION_COUNTS.forEach(name -> command.add("-J-D" + name + "=" + ITERATIONS));
-        command.addAll(arguments);
-        command.addAll(List.of("-keystore", file(holder, "p12").toString(), "-storepass", PASSWORD));
-        if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
-            throw new IOException("keytool failed: " + arguments);
-        }
+    private Issuer issuer(String alias) throws IOException, GeneralSecurityException {
+        PrivateKey key = (PrivateKey) load(file(alias, "p12")).getKey(alias, PASSWORD.toCharArray());
+        return new Issuer(certificate(alias).getSubjectX500Principal(), key);
+    }
+
+    private X509Certificate certificate(String alias) throws IOException, GeneralSecurityException {
+        return (X509Certificate) load(file(alias, "p12")).getCertificate(alias);
     }
 
     /** Returns the file with the owner's key and certificate, in the format p12, jks or pem; creates it if needed. */
@@ -159,7 +146,7 @@ public final class Certificates {
         KeyStore store = empty(form.equals("jks") ? "JKS" : "PKCS12");
         StringBuilder text = new StringBuilder();
         for (String alias : aliases) {
-            Certificate certificate = load(file(alias, "p12")).getCertificate(alias);
+            Certificate certificate = certificate(alias);
             store.setCertificateEntry(alias, certificate);
             text.append(pem("CERTIFICATE", certificate.getEncoded()));
         }
@@ -195,8 +182,7 @@ public final class Certificates {
 
     /** Returns the name in an owner's certificate in the format of x509 ids. */
     String id(String alias) throws IOException, GeneralSecurityException {
-        X509Certificate certificate = (X509Certificate) load(file(alias, "p12")).getCertificate(alias);
-        return certificate.getSubjectX500Principal().getName();
+        return certificate(alias).getSubjectX500Principal().getName();
     }
 
     private Path file(String name, String form) {

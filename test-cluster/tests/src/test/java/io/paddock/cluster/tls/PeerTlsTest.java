@@ -51,7 +51,7 @@ final class PeerTlsTest {
         certificates.make("signer", "CN=signer");
         web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         String place = "http://127.0.0.1:" + web.getAddress().getPort() + "/responder";
-        certificates.makeSigned("signed", "CN=signed", "signer", "aia=ocsp:uri:" + place);
+        certificates.makeSigned("signed", "CN=signed", "signer", Issuer.responderAt(place));
         responder = certificates.responder("signer");
         web.createContext("/responder", responder);
         web.start();

@@ -1,20 +1,17 @@
 package io.paddock.cluster.tls;
 
+import static io.paddock.cluster.tls.Der.ENUMERATED;
+import static io.paddock.cluster.tls.Der.OCTETS;
+import static io.paddock.cluster.tls.Der.SEQUENCE;
+import static io.paddock.cluster.tls.Der.der;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.PrivateKey;
-import java.security.Signature;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HexFormat;
 
 /**
  * An OCSP responder (RFC 6960). It reports all certificates as good, or all as revoked after {@link #revokeAll}. Safe
@@ -24,28 +21,17 @@ final class Responder implements HttpHandler {
     /** The JVM argument for a server that asks this responder. A test's process may pause for longer than the default of 2 s. */
     static final String LONG_TIMEOUT = "-Dcom.sun.security.ocsp.timeout=8";
 
-    private static final int BITS = 0x03;
-    private static final int OCTETS = 0x04;
-    private static final int OBJECT_ID = 0x06;
-    private static final int ENUMERATED = 0x0a;
-    private static final int TIME = 0x18;
-    private static final int SEQUENCE = 0x30;
     private static final int GOOD = 0x80;
     /** Also the tag of other values with the explicit tag 1. */
     private static final int REVOKED = 0xa1;
 
     private static final int RESPONSE = 0xa0;
-    private static final byte[] BASIC_RESPONSE = HexFormat.of().parseHex("2b0601050507300101");
-    private static final byte[] ECDSA_WITH_SHA256 = HexFormat.of().parseHex("2a8648ce3d040302");
-    private static final DateTimeFormatter TIMES =
-            DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final String BASIC_RESPONSE = "2b0601050507300101";
 
-    private final PrivateKey key;
-    private final X509Certificate signer;
+    private final Issuer signer;
     private volatile boolean isAllRevoked;
 
-    Responder(PrivateKey key, X509Certificate signer) {
-        this.key = key;
+    Responder(Issuer signer) {
         this.signer = signer;
     }
 
@@ -82,39 +68,12 @@ final class Responder implements HttpHandler {
 
     private byte[] answer(byte[] certificateId) throws GeneralSecurityException {
         Instant time = Instant.now();
-        byte[] now = time(time);
+        byte[] now = Der.generalizedTime(time);
         // Java ignores a revocation that is later than the start of its check.
-        byte[] status = isAllRevoked ? der(REVOKED, time(time.minusSeconds(60))) : der(GOOD);
-        byte[] who = der(0xa1, signer.getSubjectX500Principal().getEncoded());
+        byte[] status = isAllRevoked ? der(REVOKED, Der.generalizedTime(time.minusSeconds(60))) : der(GOOD);
+        byte[] who = der(0xa1, signer.name().getEncoded());
         byte[] responseData = der(SEQUENCE, who, now, der(SEQUENCE, der(SEQUENCE, certificateId, status, now)));
-        Signature signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(key);
-        signature.update(responseData);
-        byte[] algorithm = der(SEQUENCE, der(OBJECT_ID, ECDSA_WITH_SHA256));
-        byte[] signed = der(SEQUENCE, responseData, algorithm, der(BITS, new byte[1], signature.sign()));
-        byte[] response = der(SEQUENCE, der(OBJECT_ID, BASIC_RESPONSE), der(OCTETS, signed));
+        byte[] response = der(SEQUENCE, Der.objectId(BASIC_RESPONSE), der(OCTETS, Der.signed(responseData, signer.key())));
         return der(SEQUENCE, der(ENUMERATED, new byte[1]), der(RESPONSE, response));
-    }
-
-    private static byte[] time(Instant time) {
-        return der(TIME, TIMES.format(time).getBytes(StandardCharsets.US_ASCII));
-    }
-
-    /** Encodes an ASN.1 value: its tag, its length and its parts. */
-    private static byte[] der(int tag, byte[]... parts) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-        out.write(tag);
-        if (length > 0xff) {
-            out.write(0x82);
-            out.write(length >> 8);
-        } else if (length > 0x7f) {
-            out.write(0x81);
-        }
-        out.write(length);
-        for (byte[] part : parts) {
-            out.writeBytes(part);
-        }
-        return out.toByteArray();
     }
 }

@@ -19,6 +19,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,16 +47,16 @@ final class RevocationTest {
             request.getResponseBody().write(list.get());
             request.close();
         });
-        String place = "uri:http://127.0.0.1:" + web.getAddress().getPort();
+        String place = "http://127.0.0.1:" + web.getAddress().getPort();
         certificates = new Certificates(folder);
         certificates.make("server", "CN=server");
         certificates.make("signer", "CN=signer");
         // This port accepts connections but never answers.
         silence = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
-        String silent = "aia=ocsp:uri:http://127.0.0.1:" + silence.getLocalPort();
-        certificates.makeSigned("bob", "CN=bob", "signer", silent, "crl=" + place + "/list");
-        certificates.makeSigned("eve", "CN=eve", "signer", silent, "crl=" + place + "/list");
-        certificates.makeSigned("ann", "CN=ann", "signer", "aia=ocsp:" + place + "/responder");
+        byte[] silent = Issuer.responderAt("http://127.0.0.1:" + silence.getLocalPort());
+        certificates.makeSigned("bob", "CN=bob", "signer", silent, Issuer.listAt(place + "/list"));
+        certificates.makeSigned("eve", "CN=eve", "signer", silent, Issuer.listAt(place + "/list"));
+        certificates.makeSigned("ann", "CN=ann", "signer", Issuer.responderAt(place + "/responder"));
         list.set(certificates.revocations("signer", "eve"));
         responder = certificates.responder("signer");
         web.createContext("/responder", responder);
@@ -69,7 +70,7 @@ final class RevocationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PADDOCK,ssl.crl,true", "PADDOCK,ssl.crl,false", "PADDOCK,ssl.ocsp,true", "ZOOKEEPER,ssl.crl,true"})
+    @CsvSource({"PADDOCK,ssl.crl,true", "PADDOCK,ssl.crl,false", "PADDOCK,ssl.ocsp,true"})
     void aRevokedCertificateIsRefusedIfRevocationIsChecked(ServerKind kind, String setting, boolean isAsked)
             throws Exception {
         int port = FreePorts.next();
@@ -78,6 +79,12 @@ final class RevocationTest {
             assertThat(isServed(port, "bob")).as("bob").isTrue();
             assertThat(isServed(port, "eve")).as("eve").isNotEqualTo(isAsked);
         }
+    }
+
+    @Test
+    @Tag("release")
+    void zooKeeperRefusesARevokedCertificateToo() throws Exception {
+        aRevokedCertificateIsRefusedIfRevocationIsChecked(ServerKind.ZOOKEEPER, "ssl.crl", true);
     }
 
     @Test
