@@ -47,6 +47,7 @@ import org.ietf.jgss.MessageProp;
 import org.ietf.jgss.Oid;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ final class KerberosTest {
     private static final String MEMBER = "learner/127.0.0.1";
     private static final String STRANGER = "learner/elsewhere";
     private static final String PEERS = "zkquorum/localhost";
+    private static final String RULES = "RULE:[2:$1-$2]s/-/_/g RULE:[1:$1]";
     private static final byte[] NOTHING = {};
     private static final String MODULE = "com.sun.security.auth.module.Krb5LoginModule";
 
@@ -136,7 +138,7 @@ final class KerberosTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = "PADDOCK")
     void aPrincipalCanProtectItsZnodesFromOtherClients(ServerKind kind) throws Exception {
         EnsembleSettings settings = settings(kind);
         if (kind == ServerKind.PADDOCK) {
@@ -165,12 +167,7 @@ final class KerberosTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "PADDOCK,DEFAULT,sasl:bob,sasl:hbase",
-        "ZOOKEEPER,DEFAULT,sasl:bob,sasl:hbase",
-        "PADDOCK,RULE:[2:$1-$2]s/-/_/g RULE:[1:$1],sasl:bob,sasl:hbase_h_1",
-        "ZOOKEEPER,RULE:[2:$1-$2]s/-/_/g RULE:[1:$1],sasl:bob,sasl:hbase_h_1"
-    })
+    @CsvSource({"PADDOCK,DEFAULT,sasl:bob,sasl:hbase", "PADDOCK," + RULES + ",sasl:bob,sasl:hbase_h_1"})
     void theSettingsDetermineTheNameOfAPrincipal(ServerKind kind, String rules, String ofBob, String ofHbase)
             throws Exception {
         EnsembleSettings settings = settings(kind)
@@ -183,6 +180,14 @@ final class KerberosTest {
             assertThat(who(bob)).contains(ofBob);
             assertThat(who(hbase)).contains(ofHbase);
         }
+    }
+
+    @Test
+    @Tag("release")
+    void zooKeeperGivesPrincipalsTheSameNamesAndPermissions() throws Exception {
+        aPrincipalCanProtectItsZnodesFromOtherClients(ServerKind.ZOOKEEPER);
+        theSettingsDetermineTheNameOfAPrincipal(ServerKind.ZOOKEEPER, "DEFAULT", "sasl:bob", "sasl:hbase");
+        theSettingsDetermineTheNameOfAPrincipal(ServerKind.ZOOKEEPER, RULES, "sasl:bob", "sasl:hbase_h_1");
     }
 
     @Test

@@ -32,6 +32,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,7 @@ final class ClientTlsTest {
     private static Certificates certificates;
 
     @BeforeAll
-    static void makeCertificates() throws IOException, InterruptedException {
+    static void makeCertificates() throws IOException {
         certificates = new Certificates(folder);
         certificates.make("server", "CN=server");
         certificates.make("bob", "CN=bob, OU=Field Team, O=Paddock, C=DE");
@@ -59,7 +60,7 @@ final class ClientTlsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PADDOCK,p12", "PADDOCK,jks", "PADDOCK,pem", "ZOOKEEPER,p12"})
+    @CsvSource({"PADDOCK,p12", "PADDOCK,jks", "PADDOCK,pem"})
     void aClientHasTheIdentityOfItsCertificate(ServerKind kind, String form) throws Exception {
         int port = FreePorts.next();
         EnsembleSettings settings = secure(kind, form, port)
@@ -90,6 +91,13 @@ final class ClientTlsTest {
         });
     }
 
+    @Test
+    @Tag("release")
+    void zooKeeperGivesAClientTheSameIdentity() throws Exception {
+        aClientHasTheIdentityOfItsCertificate(ServerKind.ZOOKEEPER, "p12");
+        aClientNeedsNoCertificateIfClientAuthAllowsThat(ServerKind.ZOOKEEPER, "none");
+    }
+
     /** Returns a mutable list, because the client calls contains(null), which lists of List.of reject. */
     private static List<ACL> acl(String id) {
         return new ArrayList<>(List.of(new ACL(Perms.ALL, new Id("x509", id))));
@@ -110,7 +118,7 @@ final class ClientTlsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PADDOCK,want", "PADDOCK,none", "ZOOKEEPER,none"})
+    @CsvSource({"PADDOCK,want", "PADDOCK,none"})
     void aClientNeedsNoCertificateIfClientAuthAllowsThat(ServerKind kind, String clientAuth) throws Exception {
         int port = FreePorts.next();
         on(secure(kind, "p12", port).withConfig("ssl.clientAuth", clientAuth), ensemble -> {

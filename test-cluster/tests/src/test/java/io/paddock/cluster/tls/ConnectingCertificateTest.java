@@ -15,14 +15,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Which certificates of the connecting side the Raft port, the peer port and the TLS client port accept. */
 final class ConnectingCertificateTest {
@@ -49,22 +52,37 @@ final class ConnectingCertificateTest {
                 .containsExactly("address name", "address name", "address");
     }
 
-    /** On its TLS client port, ZooKeeper 3.9.5 takes every client for localhost, so it accepts that name without a lookup. */
+    /**
+     * Returns the settings, the certificates that all ports accept, and those that ZooKeeper's TLS client port accepts.
+     * There, ZooKeeper 3.9.5 takes every client for localhost, so it accepts that name without a lookup.
+     */
+    static Stream<Arguments> cases() {
+        return Stream.of(
+                Arguments.of("clientAuth=need", "address name other", "address name other"),
+                Arguments.of("clientAuth=none", "address name other none", "address name other none"),
+                Arguments.of("clientHostnameVerification=true allowReverseDnsLookup=false", "address", "address name"),
+                Arguments.of(
+                        "clientHostnameVerification=true allowReverseDnsLookup=true clientAuth=want",
+                        "address name none",
+                        "address name none"));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "clientAuth=need,address name other,address name other",
-        "clientAuth=none,address name other none,address name other none",
-        "clientHostnameVerification=true allowReverseDnsLookup=false,address,address name",
-        "clientHostnameVerification=true allowReverseDnsLookup=true clientAuth=want,address name none,address name none"
-    })
-    void bothServersAcceptTheSameCertificates(String lines, String expected, String clientsOfZooKeeper)
-            throws Exception {
+    @MethodSource("cases")
+    void theSettingsDetermineWhichCertificatesAllPortsAccept(String lines, String expected) throws Exception {
         assertThat(accepted(ServerKind.PADDOCK, lines)).containsExactly(expected, expected, expected);
-        assertThat(accepted(ServerKind.ZOOKEEPER, lines)).containsExactly(expected, expected, clientsOfZooKeeper);
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    @Tag("release")
+    void zooKeeperAcceptsTheSameCertificates(String lines, String expected, String clients) throws Exception {
+        assertThat(accepted(ServerKind.ZOOKEEPER, lines)).containsExactly(expected, expected, clients);
     }
 
     /** The reason for the warning of a server without {@code ssl.quorum.clientHostnameVerification}. */
     @Test
+    @Tag("release")
     void zooKeeperChecksTheHostOfAConnectingServerByDefault() throws Exception {
         assertThat(accepted(ServerKind.ZOOKEEPER, "hostnameVerification=true"))
                 .containsExactly("address", "address", "address name other");

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,19 +39,14 @@ final class OperatorTlsTest {
     private static Certificates certificates;
 
     @BeforeAll
-    static void makeCertificates() throws IOException, InterruptedException {
+    static void makeCertificates() throws IOException {
         certificates = new Certificates(folder);
         certificates.make("server", "CN=server.example");
         certificates.make("operator", "CN=operator");
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "PADDOCK,admin.portUnification,false",
-        "PADDOCK,admin.forceHttps,true",
-        "ZOOKEEPER,admin.portUnification,false",
-        "ZOOKEEPER,admin.forceHttps,true"
-    })
+    @CsvSource({"PADDOCK,admin.portUnification,false", "PADDOCK,admin.forceHttps,true"})
     void theSettingsDetermineWhichClientsReachTheAdminPort(ServerKind kind, String encryption, String needsClientAuth)
             throws Exception {
         int port = FreePorts.next();
@@ -62,6 +58,13 @@ final class OperatorTlsTest {
             assertThat(isAnswered("https", port, "")).as("nobody").isEqualTo(needsClientAuth.equals("false"));
             assertThat(isAnswered("http", port, "")).as("plain").isEqualTo(encryption.equals("admin.portUnification"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"admin.portUnification,false", "admin.forceHttps,true"})
+    @Tag("release")
+    void zooKeeperAdmitsTheSameClients(String encryption, String needsClientAuth) throws Exception {
+        theSettingsDetermineWhichClientsReachTheAdminPort(ServerKind.ZOOKEEPER, encryption, needsClientAuth);
     }
 
     @Test
@@ -131,6 +134,7 @@ final class OperatorTlsTest {
     private static EnsembleSettings settings(ServerKind kind, int port, String encryption, String needsClientAuth)
             throws Exception {
         return EnsembleSettings.of(kind, 1)
+                .embedded()
                 .withConfig("admin.enableServer", "true")
                 .withConfig("admin.serverAddress", "127.0.0.1")
                 .withConfig("admin.serverPort", Integer.toString(port))

@@ -23,12 +23,16 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.security.auth.login.Configuration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rolling restarts turn TLS between servers on and off while a client writes. */
 final class RollingTlsTest {
     private static final int TIMEOUT_MS = 120_000;
+    /** The longest that servers grant by default. */
+    private static final int SESSION_TIMEOUT_MS = 40_000;
+
     private static final int TLS_ALERT = 21;
     private static final List<Phase> ON = List.of(Phase.ACCEPTED, Phase.PREFERRED, Phase.REQUIRED);
     private static final List<Phase> OFF = List.of(Phase.PREFERRED, Phase.ACCEPTED, Phase.PLAIN);
@@ -108,6 +112,7 @@ final class RollingTlsTest {
     }
 
     @Test
+    @Tag("release")
     void zooKeeperTakesTheSameSteps() throws Exception {
         rollWithSasl(settings(ServerKind.ZOOKEEPER).withJvmArgument("-Djava.security.auth.login.config=" + jaasFile()));
     }
@@ -136,7 +141,7 @@ final class RollingTlsTest {
             Phase.PREFERRED.start(ensemble.server(2));
             Phase.ACCEPTED.start(ensemble.server(3));
             ensemble.awaitServing();
-            try (Workload workload = Workload.start(ensemble.connectString(), 1, TIMEOUT_MS);
+            try (Workload workload = Workload.start(ensemble.connectString(), 1, SESSION_TIMEOUT_MS);
                     Socket raft = connect(ensemble.peerPorts(1).get(0));
                     Socket peer = connect(ensemble.peerPorts(1).get(1))) {
                 workload.awaitRounds(3, soon());
@@ -162,7 +167,7 @@ final class RollingTlsTest {
 
     /** While one server is down, each write needs the connection between the other two, in whichever phases they are. */
     private static void roll(LocalEnsemble ensemble, List<Phase> phases) throws Exception {
-        try (Workload workload = Workload.start(ensemble.connectString(), 1, TIMEOUT_MS)) {
+        try (Workload workload = Workload.start(ensemble.connectString(), 1, SESSION_TIMEOUT_MS)) {
             for (Phase phase : phases) {
                 for (ServerProcess server : ensemble.servers()) {
                     server.stop();
@@ -189,7 +194,6 @@ final class RollingTlsTest {
 
     private static EnsembleSettings settings(ServerKind kind) throws Exception {
         return EnsembleSettings.of(kind, 3)
-                .withConfig("maxSessionTimeout", Integer.toString(TIMEOUT_MS))
                 .withConfig(
                         "ssl.quorum.keyStore.location",
                         certificates.keys("peer", "pem").toString())
