@@ -22,13 +22,15 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Replaces the servers of each earlier release one by one by those of this build's archive while clients write, and checks
- * that a server can be downgraded and that no session ends.
+ * Replaces the servers of each earlier release one by one by those of this build while clients write, and checks that a
+ * server can be downgraded and that no session ends. Server 2 is installed from this build's archive; the others are
+ * embedded after their upgrade.
  */
 @Tag("last")
 final class RollingUpgradeTest {
@@ -38,8 +40,12 @@ final class RollingUpgradeTest {
     /** The clients write all the time, but leave most of the processors to the servers that start. */
     private static final Duration PAUSE = Duration.ofMillis(1500);
 
+    private static final Optional<ReleasedBuild> EMBEDDED = Optional.empty();
+
     @TempDir
-    private Path folder;
+    private static Path folder;
+
+    private static ReleasedBuild installed;
 
     private Optional<ReleasedBuild> earlier = Optional.empty();
 
@@ -51,6 +57,11 @@ final class RollingUpgradeTest {
      * @param othersRefusal what the other servers log about it
      */
     private record Earlier(String commit, int format, String ownRefusal, String othersRefusal) {}
+
+    @BeforeAll
+    static void unpackTheArchive() throws IOException, InterruptedException {
+        installed = ReleasedBuild.installedIn(ReleasedBuild.unpack(folder));
+    }
 
     @Test
     void serversOfTheFirstReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
@@ -79,8 +90,7 @@ final class RollingUpgradeTest {
 
     private void upgradeFrom(Earlier release) throws Exception {
         earlier = Optional.of(ReleasedBuild.of(release.commit()));
-        Optional<ReleasedBuild> next = Optional.of(ReleasedBuild.installedIn(ReleasedBuild.unpack(folder)));
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(FaultTrial.settings())) {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(FaultTrial.settings().embedded())) {
             try {
                 for (ServerProcess server : ensemble.servers()) {
                     server.install(earlier);
@@ -94,7 +104,7 @@ final class RollingUpgradeTest {
                                             .allMatch(
                                                     server -> format(server).equals(String.valueOf(release.format()))));
                 }
-                replaceWhileClientsWrite(ensemble, release, next);
+                replaceWhileClientsWrite(ensemble, release);
             } catch (Exception | AssertionError e) {
                 ensemble.keepFiles();
                 throw e;
@@ -102,16 +112,16 @@ final class RollingUpgradeTest {
         }
     }
 
-    private void replaceWhileClientsWrite(LocalEnsemble ensemble, Earlier release, Optional<ReleasedBuild> next)
+    private void replaceWhileClientsWrite(LocalEnsemble ensemble, Earlier release)
             throws Exception {
         try (Workload workload =
                 Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS, PAUSE)) {
             workload.awaitRounds(ROUNDS, soon());
-            for (ServerProcess server : ensemble.servers()) {
-                replace(server, next, workload);
-            }
+            replace(ensemble.server(1), EMBEDDED, workload);
+            replace(ensemble.server(2), Optional.of(installed), workload);
+            replace(ensemble.server(3), EMBEDDED, workload);
             replace(ensemble.server(1), earlier, workload);
-            replace(ensemble.server(1), next, workload);
+            replace(ensemble.server(1), EMBEDDED, workload);
 
             soon().await(
                             "every server still writes the old format",
@@ -121,7 +131,7 @@ final class RollingUpgradeTest {
                 finalizeUpgrade(ensemble, release);
                 idle.abandonAnother();
                 if (release.format() < EnsembleFormat.CURRENT) {
-                    rollBackTooLate(ensemble, release, next);
+                    rollBackTooLate(ensemble, release);
                 }
                 deleteTree(ensemble);
                 idle.assertOnlyTheAbandonedOneExpires();
@@ -155,7 +165,7 @@ final class RollingUpgradeTest {
     }
 
     /** A server of the earlier release exits, and both sides log the versions. Its data stays usable. */
-    private void rollBackTooLate(LocalEnsemble ensemble, Earlier release, Optional<ReleasedBuild> next)
+    private void rollBackTooLate(LocalEnsemble ensemble, Earlier release)
             throws Exception {
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
@@ -172,7 +182,7 @@ final class RollingUpgradeTest {
                         () -> ensemble.servers().stream()
                                 .anyMatch(server -> logOf(server).contains(release.othersRefusal())));
 
-        follower.install(next);
+        follower.install(EMBEDDED);
         follower.start();
         follower.awaitServing(soon());
     }
