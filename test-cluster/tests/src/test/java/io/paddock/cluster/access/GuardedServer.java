@@ -231,6 +231,7 @@ final class GuardedServer implements AutoCloseable {
             for (int i = 0; i < 100; i++) {
                 root().exists(path + "/" + i, true);
             }
+            Deadline.pause();
         }
         return path;
     }

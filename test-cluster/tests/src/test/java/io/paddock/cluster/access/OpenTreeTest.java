@@ -21,14 +21,13 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
-import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.command.EnsembleFormat;
+import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -232,13 +231,7 @@ final class OpenTreeTest {
         String file = folder.resolve("backup").toString();
         plant("/ephemeral");
         root.create("/kafka", SECRET.getBytes(UTF_8), Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-        String saved = new ShellProgram(shared.connectString())
-                .run(
-                        "--auth",
-                        "@" + Files.writeString(folder.resolve("login"), "digest:" + SUPER),
-                        "snapshot",
-                        "save",
-                        file);
+        String saved = new EmbeddedShell(shared.connectString(), SUPER).run("snapshot", "save", file);
         root.delete("/kafka", -1);
         assertThat(saved).startsWith("Saved");
 
@@ -247,10 +240,10 @@ final class OpenTreeTest {
             try (OfficialClient earlier = connect(fresh)) {
                 upload(earlier.zookeeper());
             }
-            ShellProgram shell = new ShellProgram(fresh.connectString());
+            String servers = fresh.connectString();
 
-            assertThat(shell.run("snapshot", "restore", file, "--yes")).contains("you are not an operator", "Restored");
-            assertThat(shell.run("snapshot", "restore", file, "--yes"))
+            assertThat(EmbeddedShell.outputOf(servers, "snapshot", "restore", file, "--yes")).contains("you are not an operator", "Restored");
+            assertThat(EmbeddedShell.outputOf(servers, "snapshot", "restore", file, "--yes"))
                     .contains("paddock.operators")
                     .doesNotContain("Restored");
         }
@@ -284,8 +277,7 @@ final class OpenTreeTest {
             assertRefused(() -> set(operator, "backup", ""));
             assertRefused(() -> upload(operator));
             assertRefused(() -> set(operator, "restore", "1"));
-            assertThat(new ShellProgram(ensemble.connectString())
-                            .run("snapshot", "save", folder.resolve("none").toString()))
+            assertThat(EmbeddedShell.outputOf(ensemble.connectString(), "snapshot", "save", folder.resolve("none").toString()))
                     .contains("admin.snapshot.enabled=false");
         }
     }
@@ -318,10 +310,9 @@ final class OpenTreeTest {
                 zookeeper.delete(ROOT + "/tree/kafka", -1);
                 assertThatThrownBy(() -> zookeeper.delete(ROOT + "/tree/kafka", -1))
                         .isInstanceOf(KeeperException.NoNodeException.class);
-                ShellProgram shell = new ShellProgram(ensemble.connectString());
-                shell.run("deleteall", "/old");
+                EmbeddedShell.outputOf(ensemble.connectString(), "deleteall", "/old");
                 assertThat(zookeeper.getChildren(ROOT + "/tree", false)).containsExactly("old");
-                shell.run("deleteall", ROOT);
+                EmbeddedShell.outputOf(ensemble.connectString(), "deleteall", ROOT);
 
                 assertThat(zookeeper.getChildren("/", false)).containsExactlyInAnyOrder("kafka", "zookeeper");
                 assertThat(zookeeper.getChildren("/zookeeper", false)).containsExactlyInAnyOrder("config", "quota");
