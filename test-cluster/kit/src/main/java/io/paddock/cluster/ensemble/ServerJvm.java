@@ -3,7 +3,6 @@ package io.paddock.cluster.ensemble;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,9 +16,7 @@ public final class ServerJvm {
 
     /** Starts a process of the current build, without waiting until it serves clients. The server must be down. */
     public static void start(ServerProcess server) throws IOException {
-        List<String> arguments = new ArrayList<>(ServerKind.PADDOCK.quickStartOptions());
-        arguments.addAll(CoverageAgent.options(server.config().getParent()));
-        server.startWithoutArchive(arguments);
+        server.startAsProcess(List.of());
     }
 
     /** Stops a running server, starts it as a process, and waits until it serves clients. */

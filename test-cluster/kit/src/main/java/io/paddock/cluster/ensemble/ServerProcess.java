@@ -155,8 +155,13 @@ public final class ServerProcess {
     public void startWith(List<String> jvmArguments) throws IOException {
         if (isEmbedded()) {
             startEmbedded(jvmArguments);
-            return;
+        } else {
+            startAsProcess(jvmArguments);
         }
+    }
+
+    /** Does the same as {@link #startWith}, in a process even if the ensemble is embedded. */
+    void startAsProcess(List<String> jvmArguments) throws IOException {
         List<String> arguments = new ArrayList<>(quickStartOptions());
         if (settings.kind() == ServerKind.PADDOCK && release.isEmpty()) {
             arguments.addAll(CoverageAgent.options(files.folder()));
