@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Real releases of ClickHouse, which test-cluster/programs/clickhouse.sh provides. */
 @Tag("surface")
 @Tag("release")
-@Tag("last")
 final class ClickHouseTest {
 
     private static final Path PROGRAMS = Path.of("target", "clickhouse").toAbsolutePath();

@@ -2,7 +2,6 @@ package io.paddock.cluster.client;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import java.io.IOException;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -15,7 +14,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ParameterizedClass
 @MethodSource("io.paddock.cluster.client.Clients#ensembles")
-@Tag("last")
 final class CuratorTest
         implements LockRecipes, MemberRecipes, QueueRecipes, ValueRecipes, CacheRecipes, FrameworkFeatures {
     /** The clients of the current test. */

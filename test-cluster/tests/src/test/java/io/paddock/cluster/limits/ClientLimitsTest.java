@@ -35,12 +35,10 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The shell's limit and sessions on three servers whose tree is open, so that every client is an operator. */
-@Tag("last")
 final class ClientLimitsTest {
     private static final int TIMEOUT_MS = 30_000;
     private static final String SUPER = "super:secret";

@@ -31,7 +31,6 @@ import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compares the answers to reconfig with ZooKeeper's, and checks the rules that only Paddock has. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("last")
 final class ReconfigTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int TIMEOUT_MS = 20_000;

@@ -20,12 +20,10 @@ import java.util.concurrent.Future;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands of docs/operate/migrate.md with the scripts of the release archive, on three machines under load. */
-@Tag("last")
 final class MigratePageTest {
     private static final Path PAGE = Path.of("..", "..", "docs/operate/migrate.md");
     private static final Pattern COMMAND = Pattern.compile("(?m)^ {4,}(bin/paddock migrate (\\w+) .*)$");

@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -42,7 +41,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * same one unless docs/reference/compatibility.md explains the difference and the migration lists it.
  */
 @Isolated
-@Tag("last")
 final class SettingsDifferentialTest {
     private static final Path PAGE = Path.of("..", "..", "docs/reference/compatibility.md");
     private static final ZooKeeperClasses ZOOKEEPER = new ZooKeeperClasses();

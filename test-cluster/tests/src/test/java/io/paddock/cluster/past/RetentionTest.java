@@ -14,13 +14,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deleted values leave the files, on request and with time. */
-@Tag("last")
 final class RetentionTest {
 
     private final Random random = new Random(Long.getLong("paddock.seed", 1));

@@ -23,7 +23,6 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * server can be downgraded and that no session ends. Server 2 is installed from this build's archive; the others are
  * embedded after their upgrade.
  */
-@Tag("last")
 final class RollingUpgradeTest {
     private static final String FORMAT = Integer.toString(EnsembleFormat.CURRENT);
     private static final int SESSION_TIMEOUT_MS = 40_000;
