@@ -26,10 +26,12 @@ final class Site {
     static final String NO_WARM_UP = "-Dio.paddock.skipMigrationWarmUp=true";
 
     /** Most classes of a migration are in no class archive, so Java would verify them at each start. */
-    static final String NO_VERIFICATION = "-XX:-BytecodeVerificationRemote";
+    private static final List<String> NO_VERIFICATION =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
 
     /** Makes the JVMs that the scripts start cheap. */
-    static final String SCRIPT_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 " + NO_VERIFICATION;
+    static final String SCRIPT_OPTIONS =
+            "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 " + String.join(" ", NO_VERIFICATION);
 
     /** The verdict of {@code back}. It runs neither a Java nor a jar that the build machine shares between users. */
     static final String LOAD_PROOF = "Proved: ZooKeeper's Java and jars load|Not proved: .* another user can change";
@@ -49,15 +51,17 @@ final class Site {
 
     /** Returns settings with which ZooKeeper begins new files often, and purges old ones at each start. */
     static EnsembleSettings settings(int voters) {
-        return EnsembleSettings.of(ServerKind.ZOOKEEPER, voters)
-                .withConfig("initLimit", "30")
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.ZOOKEEPER, voters);
+        for (String option : NO_VERIFICATION) {
+            settings = settings.withJvmArgument(option);
+        }
+        return settings.withConfig("initLimit", "30")
                 .withConfig("syncLimit", "15")
                 .withConfig("maxSessionTimeout", Integer.toString(SESSION_TIMEOUT_MS))
                 .withConfig("autopurge.purgeInterval", "1")
                 .withJvmArgument("-Dzookeeper.snapCount=" + SNAP_COUNT)
                 .withJvmArgument("-Dzookeeper.preAllocSize=64")
                 .withJvmArgument(NO_WARM_UP)
-                .withJvmArgument(NO_VERIFICATION)
                 .withConfig("extendedTypesEnabled", "true")
                 .withConfig("enforceQuota", "true")
                 // ZooKeeper reads only the option, and the steps of the migration get only the line.

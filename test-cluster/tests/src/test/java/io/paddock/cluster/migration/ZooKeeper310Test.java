@@ -187,7 +187,6 @@ final class ZooKeeper310Test {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                Site.NO_VERIFICATION,
                 "-cp",
                 release.classPath() + File.pathSeparator + System.getProperty("java.class.path"),
                 "org.apache.zookeeper.ZooKeeperMain",

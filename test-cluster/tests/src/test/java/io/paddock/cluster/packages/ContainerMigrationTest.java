@@ -160,7 +160,8 @@ final class ContainerMigrationTest {
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "PADDOCK_HOME=" + installation.home(),
                 "PADDOCK_HEAP=128m",
-                "SERVER_JVMFLAGS=-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5 -XX:-BytecodeVerificationRemote"
+                "SERVER_JVMFLAGS=-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=5"
+                        + " -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
                         + " -Dio.paddock.skipMigrationWarmUp=true",
                 "PADDOCK_MIGRATE=" + migration,
                 "ZOO_CONF_DIR=" + server.config().getParent(),
