@@ -74,8 +74,7 @@ final class SoakCommandLine {
     @Option(
             names = "--recovery",
             paramLabel = "N",
-            description =
-                    "each server must accept writes N seconds after the faults; raise it on a busy machine" + DEFAULT)
+            description = "each server must accept writes N seconds after the faults and the starts" + DEFAULT)
     private int recoverySeconds = 10;
 
     @Option(names = "--unprivileged", description = "even as root, give no server its own network namespace and disk")
@@ -100,8 +99,8 @@ final class SoakCommandLine {
     @Option(
             names = "--pause-limit",
             paramLabel = "N",
-            description = "milliseconds that a stall may delay a write; 1.5 ticks are promised" + DEFAULT)
-    private int pauseLimitMs = StallOptions.DEFAULT_PAUSE_MS;
+            description = "milliseconds that a stall may delay a write (twice the promised 1.5 ticks)")
+    private int pauseLimitMs;
 
     @Option(names = "--saturate", description = "instead of faults, overload the servers; any election is a violation")
     private boolean saturates;
@@ -204,9 +203,10 @@ final class SoakCommandLine {
     }
 
     private StallOptions stallOptions(ParseResult given, Optional<Setup> setup) {
-        StallLimits limits = new StallLimits(
-                Duration.ofMillis(within("--tick-time", tickTimeMs, TICK_MS_MIN, TICK_MS_MAX)),
-                Duration.ofMillis(within("--pause-limit", pauseLimitMs, 1, Integer.MAX_VALUE)));
+        Duration tick = Duration.ofMillis(within("--tick-time", tickTimeMs, TICK_MS_MIN, TICK_MS_MAX));
+        StallLimits limits = given.hasMatchedOption("--pause-limit")
+                ? new StallLimits(tick, Duration.ofMillis(within("--pause-limit", pauseLimitMs, 1, Integer.MAX_VALUE)))
+                : StallLimits.ofTick(tick);
         StallOptions chosen = new StallOptions(
                 given.hasMatchedOption("--stalls") ? patterns() : List.of(),
                 limits,

@@ -19,11 +19,10 @@ import java.util.stream.IntStream;
  */
 record StallOptions(List<StallPattern> patterns, StallLimits limits, int oldServers) {
     static final int DEFAULT_TICK_MS = 2_000;
-    static final int DEFAULT_PAUSE_MS = 18_000;
 
     /** The options of a run without stalls. */
-    static final StallOptions NONE = new StallOptions(
-            List.of(), new StallLimits(Duration.ofMillis(DEFAULT_TICK_MS), Duration.ofMillis(DEFAULT_PAUSE_MS)), 0);
+    static final StallOptions NONE =
+            new StallOptions(List.of(), StallLimits.ofTick(Duration.ofMillis(DEFAULT_TICK_MS)), 0);
 
     /** Copies the list. */
     StallOptions {
@@ -62,7 +61,7 @@ record StallOptions(List<StallPattern> patterns, StallLimits limits, int oldServ
                 + (limits.tick().toMillis() == DEFAULT_TICK_MS
                         ? ""
                         : " --tick-time " + limits.tick().toMillis())
-                + (limits.pause().toMillis() == DEFAULT_PAUSE_MS
+                + (limits.equals(StallLimits.ofTick(limits.tick()))
                         ? ""
                         : " --pause-limit " + limits.pause().toMillis())
                 + (oldServers == 0 ? "" : " --old-servers " + oldServers);

@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class SoakMainTest {
@@ -62,6 +63,14 @@ final class SoakMainTest {
         SoakOptions options = SoakCommandLine.parse(List.of(line.split(" ", -1)));
 
         assertThat(options.commandFor(9, options.setup().orElseThrow())).isEqualTo("bin/soak " + line);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 5000", "2000, 6000", "4000, 12000"})
+    void aStallMayPauseWritesForTwiceThePromisedTime(String tickMs, long pauseMs) {
+        SoakOptions options = SoakCommandLine.parse(List.of("--stalls", "any", "--tick-time", tickMs));
+
+        assertThat(options.stalls().limits().pause()).hasMillis(pauseMs);
     }
 
     @Test

@@ -12,11 +12,24 @@ import java.util.List;
  * @param pause how long a client of a sound server may wait for a write
  */
 public record StallLimits(Duration tick, Duration pause) {
-    /** The pause that Paddock promises. */
-    public static final double PROMISED_TICKS = 1.5;
+    private static final double PROMISED_TICKS = 1.5;
+    private static final Duration PROMISED_MIN = Duration.ofMillis(2_500);
+    /** The factor by which a pause may exceed the promise, because the servers and their clients share a few CPUs. */
+    private static final int ALLOWANCE = 2;
 
     private static final int SESSION_TICKS = 3;
     private static final Duration START = Duration.ofMinutes(1);
+
+    /** Returns the limits that accept twice the promised pause. */
+    public static StallLimits ofTick(Duration tick) {
+        return new StallLimits(
+                tick, new StallLimits(tick, Duration.ZERO).promisedPause().multipliedBy(ALLOWANCE));
+    }
+
+    /** Returns the longest pause that the manual promises. */
+    Duration promisedPause() {
+        return Collections.max(List.of(ticks(PROMISED_TICKS), PROMISED_MIN));
+    }
 
     /** Returns the length of so many ticks. */
     public Duration ticks(double count) {
@@ -28,7 +41,7 @@ public record StallLimits(Duration tick, Duration pause) {
         return ticks(SESSION_TICKS);
     }
 
-    /** Returns the timeout of the sessions that must survive. It grows with the pause, for overloaded machines. */
+    /** Returns the timeout of the sessions that must survive. It grows only with a raised limit for the pause. */
     Duration lastingSession() {
         return Collections.max(List.of(shortSession(), pause.dividedBy(SESSION_TICKS)));
     }

@@ -50,11 +50,10 @@ public record StallResult(
 
     /** Returns a table of the pauses and the margins of the locks by kind. */
     public static String summary(List<StallResult> results, StallLimits limits) {
-        long promisedMs = limits.ticks(StallLimits.PROMISED_TICKS).toMillis();
+        long promisedMs = limits.promisedPause().toMillis();
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
-                "longest pause at a sound server; %s ticks are %,d ms%n%-18s %5s %10s %10s %8s %10s %6s %16s%n",
-                StallLimits.PROMISED_TICKS,
+                "longest pause at a sound server; the promise is %,d ms%n%-18s %5s %10s %10s %8s %10s %6s %16s%n",
                 promisedMs,
                 "stall",
                 "count",
