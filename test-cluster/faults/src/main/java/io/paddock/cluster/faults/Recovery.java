@@ -19,6 +19,31 @@ final class Recovery {
     private Recovery() {}
 
     /**
+     * Waits until each server of this build has loaded its state. It answers {@code ruok} long before that, and the CPUs
+     * determine how long the rest of its start takes, so only a server that hangs exceeds this limit.
+     *
+     * @throws io.paddock.cluster.time.DeadlinePassedException if a start hangs
+     */
+    static void awaitStarts(Servers servers, SoakOptions options) throws InterruptedException {
+        Deadline deadline = options.nextStep();
+        for (ServerProcess server : servers.all()) {
+            if (server.release().isEmpty()) {
+                deadline.await(
+                        "server " + server.id() + " completes its start after the faults",
+                        () -> !server.isAlive() || hasLoadedState(server));
+            }
+        }
+    }
+
+    private static boolean hasLoadedState(ServerProcess server) {
+        try {
+            return server.words().digests().containsKey("applied_index");
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    /**
      * Waits until all servers have started, and then until each has accepted a write, which must happen soon. Returns how
      * long the writes took.
      *

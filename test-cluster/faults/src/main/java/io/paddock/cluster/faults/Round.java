@@ -122,6 +122,7 @@ final class Round {
         try {
             // A fault that could not end has left servers down or outside the ensemble.
             if (violations.isEmpty()) {
+                Recovery.awaitStarts(servers, options);
                 recoveries.add(Recovery.await(servers, options));
             }
         } catch (DeadlinePassedException late) {

@@ -49,6 +49,7 @@ public final class Servers implements AutoCloseable {
     static final String ALLOW_WIPED = "paddock.allowWipedServer=true";
 
     private static final int DISTANCE_MS = 10;
+    private static final Duration LIGHT_PACE = Duration.ofMillis(200);
 
     private final LocalEnsemble ensemble;
     private final Network network;
@@ -82,9 +83,11 @@ public final class Servers implements AutoCloseable {
     /** Does the same for any product and settings. Adds the settings that the clients and the faults need. */
     static Servers start(SoakOptions options, Setup setup, Optional<ReleasedBuild> build, EnsembleSettings given)
             throws IOException, InterruptedException, KeeperException {
-        EnsembleSettings settings = given
-                // These servers are busy from the start, so compiling early saves time.
-                .withJvmArgument("-XX:CompileThresholdScaling=1")
+        // Compiling early saves time only if the servers are busy from the start.
+        EnsembleSettings compiling = options.pace().beat().compareTo(LIGHT_PACE) < 0
+                ? given.withJvmArgument("-XX:CompileThresholdScaling=1")
+                : given;
+        EnsembleSettings settings = compiling
                 .withConfig("maxSessionTimeout", Integer.toString(options.sessionTimeoutMs()))
                 .withConfig("reconfigEnabled", "true")
                 .withConfig("standaloneEnabled", "false")
