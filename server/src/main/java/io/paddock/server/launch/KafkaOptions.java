@@ -39,9 +39,10 @@ final class KafkaOptions {
             + "|client\\.secure|request\\.timeout|server\\.(principal|realm)|disableAutoWatchReset|set\\.acl)");
     private static final Predicate<String> JAVA_SECURITY = matching("java\\.security\\.(auth\\..*|krb5\\..*|properties)"
             + "|(javax\\.net\\.ssl|javax\\.security|(com\\.)?sun\\.security|com\\.sun\\.net\\.ssl|jdk\\.tls)\\..*");
-    private static final Predicate<String> RESTRICTS_JMX = matching(
-            "-D" + JMX + "((?i)(authenticate|ssl|registry\\.ssl|ssl\\.need\\.client\\.auth|local\\.only)=(?!false$)"
-                    + "|(host|password\\.file|access\\.file|login\\.config|ssl\\.(enabled|config)\\.\\w+)=).*");
+    private static final Predicate<String> RESTRICTS_JMX =
+            matching("-D" + JMX + "((?i)(authenticate|ssl|registry\\.ssl|ssl\\.need\\.client\\.auth|local\\.only)=true$"
+                    + "|host=(?![0.:\\[\\]]*$)"
+                    + "|(password\\.file|access\\.file|login\\.config|ssl\\.(enabled|config)\\.\\w+)=).*");
 
     /** A property in quotes, without its dash, or without the blank before it. */
     private static final Predicate<String> MISTYPED =
@@ -148,6 +149,10 @@ final class KafkaOptions {
         if (option.isJaas()) {
             // The server does not start without the file, and a client's path may be relative to another directory.
             return jaasText(option).isEmpty() ? all.stream().anyMatch(KafkaOptions::isSetting) : !isForeignJaas(option);
+        }
+        if (option.name().equals(JMX + "host")
+                && environment.get("JMXLOCALONLY").equalsIgnoreCase("true")) {
+            return false;
         }
         return isSetting(option)
                 || JAVA_SECURITY.test(option.name())

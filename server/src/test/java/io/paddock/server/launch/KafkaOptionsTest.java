@@ -60,6 +60,21 @@ final class KafkaOptionsTest {
         assertThat(host.with(variables).jvmPlan()).isEqualTo(without);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "JMXLOCALONLY=true, host=192.0.2.1",
+        "SERVER_JVMFLAGS=-Dcom.sun.management.jmxremote.host=127.0.0.1, host=0.0.0.0",
+        "JMXSSL=true, ssl=no",
+        "JMXAUTH=true, authenticate="
+    })
+    void kafkasVariablesLiftNoRestrictionOfJmx(String restriction, String property) throws Exception {
+        JvmPlan without = host.with("JMXPORT=9010 " + restriction).jvmPlan();
+
+        host.with("KAFKA_JMX_OPTS=-Dcom.sun.management.jmxremote." + property);
+
+        assertThat(host.jvmPlan()).isEqualTo(without);
+    }
+
     @Test
     void aMissingJaasFileCountsOnlyNextToASetting() throws Exception {
         JvmPlan alone = host.with("KAFKA_OPTS=" + JAAS + "client.conf").jvmPlan();
