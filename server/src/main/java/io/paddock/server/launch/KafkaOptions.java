@@ -33,7 +33,13 @@ final class KafkaOptions {
 
     private static final String JAAS = ContainerLogins.PROPERTY;
     private static final String JMX = "com.sun.management.jmxremote.";
-    private static final Pattern JAAS_SECTION = Pattern.compile("(?<![\\w.-])([\\w.-]++)\\s*+\\{");
+    private static final String JAAS_COMMENT = "(?s:/\\*.*?\\*/)|/.*+";
+    private static final String JAAS_WORD = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*+'|[\\w.$-]++";
+
+    /** A comment, or a word in group 1. Group 2 is the brace that makes it the name of a section. */
+    private static final Pattern JAAS_TOKEN =
+            Pattern.compile(JAAS_COMMENT + "|(" + JAAS_WORD + ")(?:\\s|" + JAAS_COMMENT + ")*+(\\{)?");
+
     private static final Predicate<String> FOREIGN_SECTION = matching("(?i).*kafka.*|client");
     private static final Predicate<String> FOR_CLIENTS = matching("zookeeper\\.(sasl\\.client.*|clientCnxnSocket"
             + "|client\\.secure|request\\.timeout|server\\.(principal|realm)|disableAutoWatchReset|set\\.acl)");
@@ -174,10 +180,11 @@ final class KafkaOptions {
 
     /** Returns whether the file has only the sections of brokers and clients. */
     private boolean isForeignJaas(Option option) {
-        List<String> sections = JAAS_SECTION
+        List<String> sections = JAAS_TOKEN
                 .matcher(jaasText(option))
                 .results()
-                .map(found -> found.group(1))
+                .filter(found -> found.group(2) != null)
+                .map(found -> found.group(1).replaceAll("[\"']", ""))
                 .toList();
         return !sections.isEmpty() && sections.stream().allMatch(FOREIGN_SECTION);
     }

@@ -75,6 +75,22 @@ final class KafkaOptionsTest {
         assertThat(host.jvmPlan()).isEqualTo(without);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "\"Server\" { M required; }; | true",
+                "Server /* for brokers */ { M required; }; | true",
+                "KafkaServer { M required url=\"http://a\"; }; Server { M required; }; | true",
+                "/* Server { M required; }; */ // Server { | false",
+                "\"KafkaServer\" { M required password=\"a\\\"b{c\"; }; | false"
+            })
+    void theSectionsOfAJaasFileCountAsJavaReadsThem(String text, boolean isForServer) throws Exception {
+        host.file("/jaas.conf", "Client { M required; };\n" + text).with("KAFKA_OPTS=" + JAAS + "/jaas.conf");
+
+        assertThat(host.jvmPlan().given().contains(JAAS + "/jaas.conf")).isEqualTo(isForServer);
+    }
+
     @Test
     void aMissingJaasFileCountsOnlyNextToASetting() throws Exception {
         JvmPlan alone = host.with("KAFKA_OPTS=" + JAAS + "client.conf").jvmPlan();
