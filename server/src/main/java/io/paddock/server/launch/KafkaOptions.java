@@ -31,6 +31,9 @@ final class KafkaOptions {
     /** These override Kafka's variables on the server's command line. */
     private static final List<String> OWN_VARIABLES = List.of("SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS");
 
+    /** Clients read this setting too. */
+    private static final String SIZE_LIMIT = "jute.maxbuffer";
+
     private static final String JAAS = ContainerLogins.PROPERTY;
     private static final String JMX = "com.sun.management.jmxremote.";
     private static final String JAAS_COMMENT = "(?s:/\\*.*?\\*/)|/.*+";
@@ -106,7 +109,15 @@ final class KafkaOptions {
                         + ", which may restrict access: move that word to SERVER_JVMFLAGS.");
             }
         }
-        requireAgreement(option -> true);
+        requireAgreement(this::mayRestrictServer);
+    }
+
+    /** Brokers have their own size limit and key stores, which must not prevent the start of a server with others. */
+    private boolean mayRestrictServer(Option option) {
+        if (JAVA_SECURITY.test(option.name())) {
+            return all.stream().anyMatch(other -> isServersSetting(other) || (other.isJaas() && isAdopted(other)));
+        }
+        return !option.name().equals(SIZE_LIMIT);
     }
 
     /** Fails if one of the server's own variables changes a switch that one of Kafka's turns on to restrict access. */
@@ -154,7 +165,9 @@ final class KafkaOptions {
     private boolean isAdopted(Option option) {
         if (option.isJaas()) {
             // The server does not start without the file, and a client's path may be relative to another directory.
-            return jaasText(option).isEmpty() ? all.stream().anyMatch(KafkaOptions::isSetting) : !isForeignJaas(option);
+            return jaasText(option).isEmpty()
+                    ? all.stream().anyMatch(KafkaOptions::isServersSetting)
+                    : !isForeignJaas(option);
         }
         if (option.name().equals(JMX + "host")
                 && environment.get("JMXLOCALONLY").equalsIgnoreCase("true")) {
@@ -171,6 +184,10 @@ final class KafkaOptions {
             return !FOR_CLIENTS.test(name);
         }
         return !name.isEmpty() && SettingTable.findInAnySpelling(name).isPresent();
+    }
+
+    private static boolean isServersSetting(Option option) {
+        return isSetting(option) && !option.name().equals(SIZE_LIMIT);
     }
 
     private boolean opensJmxPort() {

@@ -91,6 +91,18 @@ final class KafkaOptionsTest {
         assertThat(host.jvmPlan().given().contains(JAAS + "/jaas.conf")).isEqualTo(isForServer);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"/broker.conf", "/unreadable.conf"})
+    void theServersOwnSizeLimitAndStoresOverrideThoseOfABroker(String jaas) throws Exception {
+        host.with("KAFKA_OPTS=" + JAAS + jaas + "~-Djute.maxbuffer=1~-Djavax.net.ssl.trustStore=broker.jks");
+        host.with("SERVER_JVMFLAGS=-Djute.maxbuffer=2~-Djavax.net.ssl.trustStore=own.jks");
+
+        assertThat(host.jvmPlan().given())
+                .endsWith("-Djute.maxbuffer=2", "-Djavax.net.ssl.trustStore=own.jks")
+                .doesNotContain(JAAS + jaas);
+        assertThatThrownBy(host.with("EXTRA_ARGS=" + REQUIRED)::jvmPlan).hasMessageContaining("trustStore");
+    }
+
     @Test
     void aMissingJaasFileCountsOnlyNextToASetting() throws Exception {
         JvmPlan alone = host.with("KAFKA_OPTS=" + JAAS + "client.conf").jvmPlan();
