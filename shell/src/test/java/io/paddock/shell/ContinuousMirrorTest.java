@@ -135,6 +135,24 @@ class ContinuousMirrorTest {
         assertThat(client.exists("/to/a", false)).isNotNull();
     }
 
+    @Test
+    void aMirrorWhoseRecordIsDeletedDoesNotTakeOverItsTarget() throws Exception {
+        create("/to", CreateMode.PERSISTENT);
+        create("/to/kafka", CreateMode.PERSISTENT);
+        // The first copy has two changes, so the wait below ends only after the next one.
+        create("/from/a/x", CreateMode.PERSISTENT);
+        try (ShellUnderTest.Running mirror = start(address)) {
+            client.delete("/to/.provisioned", -1);
+            create("/from/b", CreateMode.PERSISTENT);
+            shell.await("! Applied 1 change\n");
+            stop(mirror);
+        }
+
+        assertThat(shell.run("mirror", address + chroot + "/from", "/to", "--prune", "--yes", "--no-backup"))
+                .isEqualTo(ExitStatus.REFUSED);
+        assertThat(client.exists("/to/kafka", false)).isNotNull();
+    }
+
     private OldServer source(boolean hasPersistentWatches) throws Exception {
         return new OldServer(address, hasPersistentWatches ? Set.of(OpCode.addWatch, OpCode.checkWatches) : Set.of());
     }

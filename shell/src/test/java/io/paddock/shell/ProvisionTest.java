@@ -225,6 +225,15 @@ class ProvisionTest {
     }
 
     @Test
+    void aSourceOwnsAnEmptyRootAlsoIfItProtectsAPathThere() {
+        run("create", "/app");
+        applyText("a: 1", "--root /app --protect /app/locks");
+        run("create", "/app/stray");
+
+        assertThat(applyText("a: 1", "--root /app --prune")).isEqualTo(ExitStatus.DONE);
+    }
+
+    @Test
     void anEmptyRootIsRejected() {
         Path source = file("c.yaml", "a: 1");
 

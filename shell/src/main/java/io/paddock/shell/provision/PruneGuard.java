@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Decides what a source owns, and keeps it from pruning anything else. */
 final class PruneGuard {
@@ -35,12 +34,15 @@ final class PruneGuard {
                 .orElse(Ownership.NOTHING);
     }
 
-    /** A protected subtree is not read, so it may exist. */
+    /** Protected subtrees are not read, and a continuous mirror reads only what has changed. */
     private static boolean hasChildren(Scope scope, Map<String, FetchedZnode> actual) {
-        Predicate<String> isBelow = path -> !path.equals(scope.root()) && ZnodePaths.isWithin(scope.root(), path);
-        return actual.containsKey(scope.root())
-                && (actual.keySet().stream().anyMatch(isBelow)
-                        || scope.protectedPaths().stream().anyMatch(isBelow));
+        FetchedZnode root = actual.get(scope.root());
+        int count = root == null ? 0 : root.stat().getNumChildren();
+        if (count == 1 && scope.root().equals("/")) {
+            // That child may be /zookeeper.
+            return actual.size() > 1 || !scope.protectedPaths().isEmpty();
+        }
+        return count > 0;
     }
 
     /** Returns what the source owns after these changes. */
