@@ -233,6 +233,23 @@ class ProvisionTest {
         assertThat(applyText("a: 1", "--root /app --prune")).isEqualTo(ExitStatus.DONE);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRollbackTakesBackWhatAnApplyHasAdopted(boolean wasAppliedBefore) {
+        run("create", "-p", "/app/kafka");
+        if (wasAppliedBefore) {
+            applyText("a: 1", "--root /app");
+        }
+        String backup = folder.resolve("backup.json").toString();
+        run("-c", "apply " + file("c.yaml", "b: 1") + " --root /app --prune --adopt --yes --backup " + backup);
+
+        assertThat(run("rollback", backup, "--yes", "--no-backup")).isEqualTo(ExitStatus.DONE);
+
+        assertThat(applyText("b: 1", "--root /app --prune")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(applyText("b: 1", "--root /app --prune --protect /app/kafka"))
+                .isEqualTo(ExitStatus.DONE);
+    }
+
     @Test
     void anEmptyRootIsRejected() {
         Path source = file("c.yaml", "a: 1");

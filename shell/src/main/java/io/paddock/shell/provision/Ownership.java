@@ -43,11 +43,12 @@ public record Ownership(Kind kind, List<String> children) {
         if (owns == null) {
             return UNSTATED;
         }
-        return owns.text().equals("all")
-                ? ALL
-                : new Ownership(
-                        Kind.CHILDREN,
-                        owns.list().stream().map(SourceNode::text).toList());
+        return owns.text().equals("all") ? ALL : ofChildren(owns);
+    }
+
+    static Ownership ofChildren(SourceNode names) {
+        return new Ownership(
+                Kind.CHILDREN, names.list().stream().map(SourceNode::text).toList());
     }
 
     /** Returns the name of the root's child that contains a path below the root. */

@@ -21,13 +21,21 @@ final class PruneGuard {
         this.scope = scope;
         this.actual = actual;
         this.hasMarker = marker.isPresent();
-        this.ownership = ownership(scope, actual, marker);
+        this.ownership = isNamed(scope) && scope.isAdopting() ? whole(scope) : withoutAdoption(scope, actual, marker);
     }
 
-    private static Ownership ownership(Scope scope, Map<String, FetchedZnode> actual, Optional<Marker> marker) {
-        boolean isNamed = scope.rootChoice() == Scope.RootChoice.NAMED;
-        if (isNamed && (scope.isAdopting() || (marker.isEmpty() && !hasChildren(scope, actual)))) {
-            return scope.root().equals("/") ? Ownership.ALL : Ownership.UNSTATED;
+    private static boolean isNamed(Scope scope) {
+        return scope.rootChoice() == Scope.RootChoice.NAMED;
+    }
+
+    private static Ownership whole(Scope scope) {
+        return scope.root().equals("/") ? Ownership.ALL : Ownership.UNSTATED;
+    }
+
+    /** Returns what the source owns unless it adopts the subtree. */
+    static Ownership withoutAdoption(Scope scope, Map<String, FetchedZnode> actual, Optional<Marker> marker) {
+        if (isNamed(scope) && marker.isEmpty() && !hasChildren(scope, actual)) {
+            return whole(scope);
         }
         return marker.filter(found -> found.source().equals(scope.source()))
                 .map(Marker::ownership)
@@ -77,7 +85,7 @@ final class PruneGuard {
         if (ownership.isPartial()) {
             return listed.contains(child);
         }
-        boolean isNamed = scope.rootChoice() == Scope.RootChoice.NAMED;
+        boolean isNamed = isNamed(scope);
         if (!scope.root().equals("/") || (isNamed && ownership.equals(Ownership.ALL))) {
             return true;
         }

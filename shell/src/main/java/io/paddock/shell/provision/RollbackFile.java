@@ -69,6 +69,7 @@ public final class RollbackFile {
                         .and("record", Json.string(scope.hasMarkerOutside() ? scope.marker() : ""))
                         .and("owned", Json.bool(!scope.source().equals(Scope.NO_OWNER)))
                         .and("ownsPart", Json.bool(plan.ownership().isPartial()))
+                        .and("ownedBefore", ownedBeforeAdoption(scope, plan))
                         .and("protected", Json.strings(scope.protectedPaths()))
                         .and("changes", Json.array(changes));
         try {
@@ -82,6 +83,15 @@ public final class RollbackFile {
             throw ShellFailure.usage(
                     "Cannot write the rollback file " + file + ": " + FileFailures.reason(e) + "; nothing was changed");
         }
+    }
+
+    /** Returns the children that the source owned, or null unless the plan gives it the whole subtree by adoption. */
+    private static Json ownedBeforeAdoption(Scope scope, Plan plan) {
+        if (!scope.isAdopting() || plan.ownership().isPartial()) {
+            return Json.NULL;
+        }
+        Ownership before = PruneGuard.withoutAdoption(scope, plan.actual(), new Planner(scope).marker(plan.actual()));
+        return before.equals(plan.ownership()) ? Json.NULL : Json.strings(before.children());
     }
 
     /** Returns the connect string in a file. The first files and those of the console lack it. */
@@ -169,11 +179,18 @@ public final class RollbackFile {
                 step.before(),
                 step.after(),
                 step.isSecret() || markers.isSecret(step.path())));
-        Ownership ownership = planner.marker(actual)
-                .map(Marker::ownership)
+        Ownership ownership = ownedBefore(backup)
+                .or(() -> planner.marker(actual).map(Marker::ownership))
                 .orElse(Ownership.NOTHING)
                 .after(root, hasPrunedOnlyItsOwn(backup) ? changes : removals);
         return new Plan(root, changes, List.of(), actual, List.copyOf(secrets), false, warnings, ownership);
+    }
+
+    /** If an adoption stayed in force, the next prune would delete the znodes that return. */
+    private static Optional<Ownership> ownedBefore(SourceNode backup) {
+        return Optional.ofNullable(backup.children().get("ownedBefore"))
+                .filter(names -> names.kind() != SourceNode.Kind.NOTHING)
+                .map(Ownership::ofChildren);
     }
 
     /** Otherwise, the znodes that return may be those of a stranger. */
