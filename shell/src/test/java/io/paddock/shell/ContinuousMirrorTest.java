@@ -153,6 +153,20 @@ class ContinuousMirrorTest {
         assertThat(client.exists("/to/kafka", false)).isNotNull();
     }
 
+    @Test
+    void aMirrorWarnsAtItsStartThatItCannotPruneWhatWasThereBefore() throws Exception {
+        create("/to", CreateMode.PERSISTENT);
+        create("/to/a", CreateMode.PERSISTENT);
+
+        try (ShellUnderTest.Running mirror = start(address, "--prune")) {
+            stop(mirror);
+        }
+
+        assertThat(shell.transcript().text())
+                .contains(
+                        "Warning: the mirror owns only what it creates below /to", "' owns what it creates below /to");
+    }
+
     private OldServer source(boolean hasPersistentWatches) throws Exception {
         return new OldServer(address, hasPersistentWatches ? Set.of(OpCode.addWatch, OpCode.checkWatches) : Set.of());
     }

@@ -115,7 +115,8 @@ public final class PlanWriter {
         if (plan.isEmpty()) {
             if (plan.isMarkerStale()) {
                 run(apply);
-                call.output().remark("Recorded that '" + scope.source() + "' owns " + plan.root());
+                String part = plan.ownership().isPartial() ? "what it creates below " : "";
+                call.output().remark("Recorded that '" + scope.source() + "' owns " + part + plan.root());
             }
             return;
         }

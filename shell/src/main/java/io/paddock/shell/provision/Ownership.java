@@ -66,7 +66,8 @@ public record Ownership(Kind kind, List<String> children) {
         };
     }
 
-    boolean isPartial() {
+    /** Returns whether the source owns only the listed children. */
+    public boolean isPartial() {
         return kind == Kind.CHILDREN;
     }
 

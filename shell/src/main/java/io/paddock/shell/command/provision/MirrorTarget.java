@@ -53,6 +53,11 @@ final class MirrorTarget {
 
         DesiredTree desired = DesiredTree.of(from.zooKeeper(), from.path(), Subtree.original(call, source, ""));
         Plan plan = ProvisionOptions.plan(call, to.zooKeeper(), scope, desired);
+        if (call.has("--continuous") && scope.isPruning() && plan.ownership().isPartial()) {
+            call.output()
+                    .remark("Warning: the mirror owns only what it creates below " + to.shown()
+                            + ", and stops when it would have to delete another znode; --adopt takes over all");
+        }
         write(plan, desired);
     }
 
