@@ -250,6 +250,20 @@ class ProvisionTest {
                 .isEqualTo(ExitStatus.DONE);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {" # replaced by", "; ls", ";ls", " && ls", " | grep"})
+    void rmDeletesNoZnodeThatACommentOrAnotherCommandNames(String between) {
+        run("-c", "create /old; create /app; create '/a;b'");
+
+        assertThat(run("-f", file("slip", "rm -rf /old" + between + " /app").toString()))
+                .isEqualTo(ExitStatus.USAGE);
+        assertThat(run("-f", file("harmless", "rm -rf /a;b /old # not needed").toString()))
+                .isEqualTo(ExitStatus.DONE);
+
+        run("ls", "/");
+        assertThat(data()).endsWith("[app]");
+    }
+
     @Test
     void anEmptyRootIsRejected() {
         Path source = file("c.yaml", "a: 1");

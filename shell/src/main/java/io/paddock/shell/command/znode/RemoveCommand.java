@@ -15,10 +15,14 @@ import io.paddock.shell.tree.ZnodePaths;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 
 /** Deletes znodes, with -r including their descendants, on the same or on other servers. */
 public final class RemoveCommand implements ShellCommand {
+    /** Words that end a command in a POSIX shell. */
+    private static final Pattern END_OF_COMMAND = Pattern.compile("[#>].*|.*[;&|].*");
+
     @Override
     public Syntax syntax() {
         return Syntax.named("rm", "Deletes znodes, with -r including their descendants.")
@@ -33,10 +37,34 @@ public final class RemoveCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         call.argumentsFrom(0).forEach(typed -> DoubtfulPath.check(call, typed));
+        if (call.has("-f")) {
+            refuseOtherText(call);
+        }
         for (String typed : call.argumentsFrom(0)) {
             try (Place place = Place.of(call, typed)) {
                 remove(call, place);
             }
+        }
+    }
+
+    /** With -f, the words of {@code rm -f /old; ls /app} that name no znode would not stop it before {@code /app}. */
+    private static void refuseOtherText(Invocation call) throws KeeperException, InterruptedException {
+        String end = "";
+        for (String typed : call.argumentsFrom(0)) {
+            if (end.isEmpty()) {
+                end = END_OF_COMMAND.matcher(typed).matches() && !exists(call, typed) ? typed : "";
+            } else if (exists(call, typed)) {
+                throw ShellFailure.usage("'" + end + "' does not end a command, so rm would also delete " + typed
+                        + "; put a comment or another command on its own line");
+            }
+        }
+    }
+
+    private static boolean exists(Invocation call, String typed) throws KeeperException, InterruptedException {
+        try (Place place = Place.of(call, typed)) {
+            return place.zooKeeper().exists(place.path(), false) != null;
+        } catch (KeeperException.NoAuthException closed) {
+            return true;
         }
     }
 
