@@ -1,6 +1,7 @@
 package io.paddock.shell.line;
 
 import io.paddock.shell.outcome.ShellFailure;
+import java.util.regex.Pattern;
 
 /**
  * The commands of a text that was entered at the prompt, which has several lines after a paste. Each line is a command,
@@ -8,6 +9,8 @@ import io.paddock.shell.outcome.ShellFailure;
  * Not thread-safe.
  */
 public final class EnteredLines {
+    private static final Pattern JSON_STRING = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"");
+
     private String rest;
 
     /** Takes a text with any kind of line ends. */
@@ -38,9 +41,12 @@ public final class EnteredLines {
             return "";
         }
         int lastWord = 0;
+        int openBrackets = 0;
         while (reader.skipBlanksInLine()) {
             lastWord = reader.position();
+            boolean isInValue = openBrackets > 0 || reader.isAt('{') || reader.isAt('[');
             reader.read(new StringBuilder());
+            openBrackets += isInValue ? openBrackets(rest.substring(lastWord, reader.position())) : 0;
         }
         String command = rest.substring(0, reader.position());
         String after = rest.substring(Math.min(reader.position() + 1, rest.length()));
@@ -48,20 +54,32 @@ public final class EnteredLines {
             throw ShellFailure.usage("A quote is never closed, so it is unclear where the command ends");
         }
         if (!after.isBlank()) {
-            requireComplete(reader, command.substring(lastWord).strip());
+            requireComplete(reader, command.substring(lastWord).strip(), openBrackets);
         }
         rest = after;
         return command;
     }
 
     /** The first part of a command that was meant to continue could be valid, and do something else. */
-    private static void requireComplete(WordReader reader, String lastWord) {
+    private static void requireComplete(WordReader reader, String lastWord, int openBrackets) {
         if (reader.isAfterOpenEscape() || lastWord.equals("\\")) {
             throw ShellFailure.usage("A backslash does not continue a line; join the lines, or put it in quotes");
         }
-        if (lastWord.matches("[{\\[](.*[{\\[,:])?")) {
+        if (openBrackets > 0) {
             throw ShellFailure.usage("A value continues on the next line; put it in single quotes");
         }
+    }
+
+    /** Counts the opening brackets and braces outside double quotes, less the closing ones. */
+    private static int openBrackets(String word) {
+        int count = 0;
+        String outside = JSON_STRING.matcher(word).replaceAll("");
+        for (int at = 0; at < outside.length(); at++) {
+            char c = outside.charAt(at);
+            count += c == '{' || c == '[' ? 1 : 0;
+            count -= c == '}' || c == ']' ? 1 : 0;
+        }
+        return count;
     }
 
     /** Removes and returns all that is left. */

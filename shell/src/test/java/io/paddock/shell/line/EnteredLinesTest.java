@@ -39,12 +39,21 @@ class EnteredLinesTest {
                 "set /a b\\\nc",
                 "rm -rf \"/old\nls \"/a b\" /app",
                 "set /a {\n  \"b\": 1\n}",
+                "set /a {\"b\":1\n,\"c\":2}",
+                "set /a {\"b\":{\"c\":\"}\"}\n}",
+                "set /a {\"b\": 1\n}",
                 "set /a [1,\n2]")) {
             EnteredLines lines = new EnteredLines(text);
 
             assertThatThrownBy(lines::next).as(text).isInstanceOf(ShellFailure.class);
             assertThat(lines.takeRest()).isEqualTo(text);
         }
+    }
+
+    @Test
+    void bracketsThatAreClosedOrQuotedContinueNoLine() {
+        assertThat(commands("set /a {\"b\":[\"{\"]}\nset /c '{'\nset /d e[\nls /"))
+                .containsExactly("set|/a|{\"b\":[\"{\"]}", "set|/c|{", "set|/d|e[", "ls|/");
     }
 
     @Test
