@@ -14,7 +14,7 @@ final class PruneGuard {
     private final Map<String, FetchedZnode> actual;
     private final boolean hasMarker;
 
-    /** What the source owns before the changes of its plan. */
+    /** The ownership before the changes of the plan. */
     private final Ownership ownership;
 
     PruneGuard(Scope scope, Map<String, FetchedZnode> actual, Optional<Marker> marker) {
