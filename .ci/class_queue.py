@@ -30,7 +30,8 @@ CLASSES_PER_CPU_MAX = 2
 IDLE_SHARE_MIN = 0.3
 IDLE_SECONDS = 2.0
 POLL_SECONDS = 0.25
-TIMED_NICENESS = -10
+# A timed thread gets five times the share of another, which must not starve.
+TIMED_NICENESS = -7
 # utime, stime, cutime and cstime, among a process's fields.
 CPU_TIMES = slice(11, 15)
 
@@ -59,7 +60,10 @@ def choose(waiting: list[Turn], running: list[Turn], cpus: int,
         key=lambda turn: (turn.is_timed, turn.expected_seconds), default=None)
     if turn and running and not has_priority and (turn.is_timed or has_timed):
         return None
-    places = cpus * CLASSES_PER_CPU_MAX if is_idle else cpus
+    places = cpus
+    if is_idle:
+        # A timed class can take nearly all CPU time at any moment.
+        places = cpus + 1 if has_timed else cpus * CLASSES_PER_CPU_MAX
     return turn if len(running) < places else None
 
 

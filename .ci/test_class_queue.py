@@ -27,6 +27,13 @@ class ChoiceTest(unittest.TestCase):
         running = [self.turn(2, True)]
         self.assertIs(choose(waiting, running, 2, True, True), waiting[0])
 
+    def test_a_timed_class_gets_fewer_neighbours(self) -> None:
+        waiting, others = [self.turn(1)], [self.turn(2), self.turn(3)]
+        self.assertIsNotNone(
+            choose(waiting, [self.turn(4), *others], 2, True, True))
+        self.assertIsNone(
+            choose(waiting, [self.turn(4, True), *others], 2, True, True))
+
     def test_a_timed_class_without_priority_runs_alone(self) -> None:
         timed, other = self.turn(1, True), self.turn(9)
         self.assertIsNone(choose([timed, other], [other], 2, True, False))
