@@ -242,7 +242,8 @@ final class OpenTreeTest {
             }
             String servers = fresh.connectString();
 
-            assertThat(EmbeddedShell.outputOf(servers, "snapshot", "restore", file, "--yes")).contains("you are not an operator", "Restored");
+            assertThat(EmbeddedShell.outputOf(servers, "snapshot", "restore", file, "--yes"))
+                    .contains("you are not an operator", "Restored");
             assertThat(EmbeddedShell.outputOf(servers, "snapshot", "restore", file, "--yes"))
                     .contains("paddock.operators")
                     .doesNotContain("Restored");
@@ -277,7 +278,11 @@ final class OpenTreeTest {
             assertRefused(() -> set(operator, "backup", ""));
             assertRefused(() -> upload(operator));
             assertRefused(() -> set(operator, "restore", "1"));
-            assertThat(EmbeddedShell.outputOf(ensemble.connectString(), "snapshot", "save", folder.resolve("none").toString()))
+            assertThat(EmbeddedShell.outputOf(
+                            ensemble.connectString(),
+                            "snapshot",
+                            "save",
+                            folder.resolve("none").toString()))
                     .contains("admin.snapshot.enabled=false");
         }
     }

@@ -73,7 +73,8 @@ final class Responder implements HttpHandler {
         byte[] status = isAllRevoked ? der(REVOKED, Der.generalizedTime(time.minusSeconds(60))) : der(GOOD);
         byte[] who = der(0xa1, signer.name().getEncoded());
         byte[] responseData = der(SEQUENCE, who, now, der(SEQUENCE, der(SEQUENCE, certificateId, status, now)));
-        byte[] response = der(SEQUENCE, Der.objectId(BASIC_RESPONSE), der(OCTETS, Der.signed(responseData, signer.key())));
+        byte[] response =
+                der(SEQUENCE, Der.objectId(BASIC_RESPONSE), der(OCTETS, Der.signed(responseData, signer.key())));
         return der(SEQUENCE, der(ENUMERATED, new byte[1]), der(RESPONSE, response));
     }
 }

@@ -40,7 +40,8 @@ final class RecoveringUpgradeTest {
 
     @Test
     void aRecoveryThatTheLastReleaseHasBegunContinuesAndThatReleaseRecoversFromThisOne() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
             start(ensemble, ReleasedBuild.THIRD);
             beginRecovery(ensemble.server(3));
             ensemble.server(3).kill9();

@@ -88,7 +88,8 @@ final class RollingUpgradeTest {
 
     private void upgradeFrom(Earlier release) throws Exception {
         earlier = Optional.of(ReleasedBuild.of(release.commit()));
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(FaultTrial.settings().embedded())) {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(FaultTrial.settings().embedded())) {
             try {
                 for (ServerProcess server : ensemble.servers()) {
                     server.install(earlier);
@@ -110,8 +111,7 @@ final class RollingUpgradeTest {
         }
     }
 
-    private void replaceWhileClientsWrite(LocalEnsemble ensemble, Earlier release)
-            throws Exception {
+    private void replaceWhileClientsWrite(LocalEnsemble ensemble, Earlier release) throws Exception {
         try (Workload workload =
                 Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS, PAUSE)) {
             workload.awaitRounds(ROUNDS, soon());
@@ -163,8 +163,7 @@ final class RollingUpgradeTest {
     }
 
     /** A server of the earlier release exits, and both sides log the versions. Its data stays usable. */
-    private void rollBackTooLate(LocalEnsemble ensemble, Earlier release)
-            throws Exception {
+    private void rollBackTooLate(LocalEnsemble ensemble, Earlier release) throws Exception {
         ServerProcess leader = ensemble.awaitLeader(FaultTrial.TIMEOUT);
         ServerProcess follower = ensemble.server(leader.id() % 3 + 1);
         follower.stop();
