@@ -26,6 +26,7 @@ import io.paddock.server.takeover.Takeover;
 import io.paddock.server.takeover.TakeoverFiles;
 import io.paddock.server.takeover.TakeoverProgress;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,7 @@ public final class Main {
     private static final int EXIT_NOT_STARTED = 1;
     private static final int EXIT_WRONG_CONFIG = 2;
     private static final int EXIT_FATAL = 3;
+    private static final Duration PORT_WAIT_AFTER_CUTOVER = Duration.ofSeconds(30);
 
     private static final Map<String, String> DEFAULT_PROPERTIES = Map.of(
             // Java waits 2 s for the connection to a responder for revoked certificates, and 2 s for its answer. With
@@ -108,10 +110,11 @@ public final class Main {
             ParsedConfig parsed =
                     ConfigLoader.load(arguments, DefaultConsole.addedTo(System.getProperties(), arguments));
             parsed.notices().forEach(this::logNotice);
+            boolean isMigrating = new TakeoverFiles(DataDirectory.of(parsed.config())).isInProgress();
             ServerConfig config = afterTakeover(parsed.config(), arguments);
             RestartLoop servers = new RestartLoop(config, this::halt, Announcer::new, logQueue.dropped());
             loop = Optional.of(servers);
-            servers.start();
+            servers.startAwaitingPorts(isMigrating ? PORT_WAIT_AFTER_CUTOVER : Duration.ZERO);
             servers.run();
         } catch (ConfigException wrong) {
             end(EXIT_WRONG_CONFIG, wrong.getMessage(), wrong.getMessage());

@@ -3,7 +3,10 @@ package io.paddock.server;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.RestartHandler;
+import io.paddock.server.process.UnavailablePortException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -66,6 +69,32 @@ public final class RestartLoop {
     public void start() throws IOException, InterruptedException {
         while (!isStopped() && !tryStart(current)) {
             prepareRestart();
+        }
+    }
+
+    /**
+     * Does the same as {@link #start}, but repeats a start that finds a port in use, until {@code limit} has passed.
+     *
+     * <p>This is for the start after a cutover: a supervisor may restart ZooKeeper, which takes its ports for a moment
+     * before it fails at the fence.
+     */
+    void startAwaitingPorts(Duration limit) throws IOException, InterruptedException {
+        long firstNanos = System.nanoTime();
+        for (boolean isFirst = true; true; isFirst = false) {
+            try {
+                start();
+                return;
+            } catch (IOException | UncheckedIOException failed) {
+                boolean isPort = failed instanceof UnavailablePortException
+                        || failed.getCause() instanceof UnavailablePortException;
+                if (!isPort || System.nanoTime() - firstNanos >= limit.toNanos()) {
+                    throw failed;
+                }
+                if (isFirst) {
+                    LOG.warn("{}; waiting up to {} s for the port", failed.getMessage(), limit.toSeconds());
+                }
+                prepareRestart();
+            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.paddock.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.cluster.ensemble.FreePorts;
@@ -15,6 +16,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -22,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +70,34 @@ final class FailedStartTest {
         }
 
         assertStarts();
+    }
+
+    @Test
+    void aStartAfterACutoverOutlastsAZooKeeperThatHoldsThePortForAMoment() throws Exception {
+        try (ServerSocket zooKeeper = listen(clientPort)) {
+            RestartLoop loop = loop("", attempt -> {
+                if (attempt == 2) {
+                    assertThatCode(zooKeeper::close).doesNotThrowAnyException();
+                }
+            });
+            try {
+                loop.startAwaitingPorts(Duration.ofMinutes(1));
+
+                Wait.until("the server serves", () -> starts.get() == 1);
+            } finally {
+                loop.stop(PaddockServer::close);
+            }
+        }
+    }
+
+    @Test
+    void aStartAfterACutoverFailsIfThePortStaysInUse() throws Exception {
+        RestartLoop loop = loop("");
+
+        try (ServerSocket taken = listen(clientPort)) {
+            assertThatThrownBy(() -> loop.startAwaitingPorts(Duration.ofMillis(500)))
+                    .hasMessageContainingAll("cannot listen on", Integer.toString(taken.getLocalPort()));
+        }
     }
 
     @Test
@@ -132,6 +163,12 @@ final class FailedStartTest {
     }
 
     private RestartLoop loop(String line) throws Exception {
+        return loop(line, attempt -> {});
+    }
+
+    /** Calls {@code beforeStart} with the number of each attempt, from 1. */
+    private RestartLoop loop(String line, IntConsumer beforeStart) throws Exception {
+        AtomicInteger attempts = new AtomicInteger();
         Files.writeString(directory.resolve("myid"), "1");
         Path file = Files.write(
                 directory.resolve("zoo.cfg"),
@@ -150,16 +187,21 @@ final class FailedStartTest {
                 ConfigLoader.load(new String[] {file.toString()}, new Properties())
                         .config(),
                 (reason, cause) -> halts.add(reason + ": " + cause),
-                () -> new StartListener() {
-                    @Override
-                    public void waitingForPeers() {
-                        isWaiting = true;
-                    }
-
-                    @Override
-                    public void serving(HostPort address) {
-                        starts.incrementAndGet();
-                    }
+                () -> {
+                    beforeStart.accept(attempts.incrementAndGet());
+                    return new Listener();
                 });
+    }
+
+    private final class Listener implements StartListener {
+        @Override
+        public void waitingForPeers() {
+            isWaiting = true;
+        }
+
+        @Override
+        public void serving(HostPort address) {
+            starts.incrementAndGet();
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.paddock.server.process.EventLoops;
+import io.paddock.server.process.UnavailablePortException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -91,10 +92,7 @@ public final class ClientListener implements AutoCloseable {
                     .awaitUninterruptibly();
             if (!bound.isSuccess()) {
                 channels.forEach(channel -> channel.close().awaitUninterruptibly());
-                throw new IOException(
-                        "cannot listen on " + port.address() + ": "
-                                + bound.cause().getMessage(),
-                        bound.cause());
+                throw new UnavailablePortException(port.address(), bound.cause());
             }
             channels.add(bound.channel());
         }

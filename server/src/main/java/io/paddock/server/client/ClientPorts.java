@@ -1,6 +1,7 @@
 package io.paddock.server.client;
 
 import io.paddock.server.config.ClientPortSettings;
+import io.paddock.server.process.UnavailablePortException;
 import io.paddock.server.security.tls.KeyFiles;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,7 +37,7 @@ public final class ClientPorts {
             socket.setReuseAddress(true);
             socket.bind(address);
         } catch (IOException taken) {
-            throw new IOException("cannot listen on " + address + ": " + taken.getMessage(), taken);
+            throw new UnavailablePortException(address, taken);
         }
     }
 

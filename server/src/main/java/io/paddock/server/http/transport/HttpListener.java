@@ -17,6 +17,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.paddock.server.client.ClientPort;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.SocketBudget;
+import io.paddock.server.process.UnavailablePortException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
@@ -85,8 +86,7 @@ public final class HttpListener implements AutoCloseable {
                 .bind(port.address())
                 .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new IOException(
-                    "cannot listen on " + port.address() + ": " + bound.cause().getMessage(), bound.cause());
+            throw new UnavailablePortException(port.address(), bound.cause());
         }
         return new HttpListener(bound.channel(), connections);
     }
