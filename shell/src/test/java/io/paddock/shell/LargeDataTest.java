@@ -67,10 +67,7 @@ class LargeDataTest {
 
             assertThat(output.split("too large: 1.5 MB, the limit is 1 MB \\(jute.maxbuffer\\)", -1))
                     .hasSize(5);
-            assertThat(output.split("lost; reconnecting", -1))
-                    .as(
-                            "connections lost over a write that was not refused at once, except for those on a busy machine")
-                    .hasSizeLessThan(5);
+            assertThat(output).doesNotContain("lost; reconnecting");
             assertThat(output).endsWith("[x, zookeeper]\n");
         } finally {
             usual.close();
