@@ -73,13 +73,14 @@ public final class RestartLoop {
     }
 
     /**
-     * Does the same as {@link #start}, but repeats a start that finds a port in use, until {@code limit} has passed.
+     * Does the same as {@link #start}, but repeats a start that finds a client port in use, for {@code limit} from the
+     * first failure.
      *
      * <p>This is for the start after a cutover: a supervisor may restart ZooKeeper, which takes its ports for a moment
      * before it fails at the fence.
      */
     void startAwaitingPorts(Duration limit) throws IOException, InterruptedException {
-        long firstNanos = System.nanoTime();
+        long firstNanos = 0;
         for (boolean isFirst = true; true; isFirst = false) {
             try {
                 start();
@@ -87,6 +88,9 @@ public final class RestartLoop {
             } catch (IOException | UncheckedIOException failed) {
                 boolean isPort = failed instanceof UnavailablePortException
                         || failed.getCause() instanceof UnavailablePortException;
+                if (isFirst) {
+                    firstNanos = System.nanoTime();
+                }
                 if (!isPort || System.nanoTime() - firstNanos >= limit.toNanos()) {
                     throw failed;
                 }
