@@ -1,7 +1,7 @@
 """Reads and writes what each test class has cost, and what it may cost."""
 
 import math
-from dataclasses import astuple, dataclass
+from dataclasses import astuple, dataclass, replace
 from pathlib import Path
 
 BUDGET = Path(".ci/budget.tsv")
@@ -12,6 +12,18 @@ RUN = ("all", "all")
 # Some tests poll with the shell, and the first one creates its class archive.
 SPARE_JVMS = 6
 SPARE_SHARE = 0.25
+# The further servers that a class may start, because timing decides.
+SPARE_SERVERS = {
+    # It restarts a second ZooKeeper unless the careless machine leads.
+    "CarelessOperatorTest": 1,
+    # These restart servers that halt, as a supervisor does.
+    "CorruptFilesTest": 9,
+    "FatalEntryTest": 15,
+    # Faults overlap, so a kill may find its server down or running.
+    "SoakRoundsTest": 9,
+}
+# Each turn at a lock starts a watchdog, and a slower round has more turns.
+MORE_SPARE_JVMS = {"SoakRoundsTest": 80}
 
 Key = tuple[str, str]
 
@@ -58,12 +70,17 @@ def excesses(costs: dict[Key, Cost], budget: dict[Key, Cost]) -> list[str]:
     return found
 
 
+def with_spares(key: Key, cost: Cost) -> Cost:
+    name = key[1].rpartition(".")[2]
+    servers = SPARE_SERVERS.get(name, 0)
+    jvms = servers + SPARE_JVMS + math.ceil(cost.jvms * SPARE_SHARE)
+    jvms += MORE_SPARE_JVMS.get(name, 0)
+    return replace(cost, servers=cost.servers + servers, jvms=cost.jvms + jvms)
+
+
 def renewed(costs: dict[Key, Cost],
             budget: dict[Key, Cost]) -> dict[Key, Cost]:
     """Fits each class's row to its cost. Only a person changes the run's."""
-    rows = {
-        key: Cost(cost.seconds, cost.cpu_seconds, cost.servers,
-                  cost.jvms + SPARE_JVMS + math.ceil(cost.jvms * SPARE_SHARE))
-        for key, cost in costs.items()
-        if cost.seconds >= 10 or cost.servers > 0 or cost.jvms > 0}
+    rows = {key: with_spares(key, cost) for key, cost in costs.items()
+            if cost.seconds >= 10 or cost.servers > 0 or cost.jvms > 0}
     return rows | {RUN: budget.get(RUN, UNLISTED)}

@@ -89,6 +89,8 @@ def print_costs(costs: dict[budget.Key, budget.Cost]) -> None:
 def budget_faults(costs: dict[budget.Key, budget.Cost]) -> list[str]:
     if len(costs) < 2:
         return ["no class has passed through the queue"]
+    if os.environ.get("CI") == "true" and costs[budget.RUN].jvms == 0:
+        return ["no JVM was counted: that needs root, and JAVA_HOME"]
     return budget.excesses(costs, budget.read(budget.BUDGET))
 
 
