@@ -335,10 +335,9 @@
       </properties>
     </profile>
     <profile>
-      <!-- For bin/check, together with "unchecked". -->
+      <!-- For bin/check. -->
       <id>short</id>
       <properties>
-        <maven.test.skip>false</maven.test.skip>
         <selected.tests>${short.tests}</selected.tests>
         <packages.skip>true</packages.skip>
         <surefire.forks>2</surefire.forks>
