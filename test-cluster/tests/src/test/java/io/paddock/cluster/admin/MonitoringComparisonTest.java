@@ -324,6 +324,8 @@ final class MonitoringComparisonTest {
     @Tag("release")
     void zooKeeperCountsTheSameActivity(Part part) throws Exception {
         checkTheCounters(part, ServerKind.ZOOKEEPER);
+        // The work leaves znodes, and another test compares their number in both ensembles.
+        checkTheCounters(part, ServerKind.PADDOCK);
     }
 
     private static void checkTheCounters(Part part, ServerKind kind) throws Exception {
