@@ -75,7 +75,6 @@ import io.paddock.server.takeover.TakeoverFiles;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -508,7 +507,6 @@ public final class PaddockServer implements AutoCloseable {
         threads.files().execute(() -> {
             try {
                 takeover.end();
-                Files.deleteIfExists(data.imported());
             } catch (IOException failed) {
                 LOG.info("cannot remove the files of the takeover; the next start tries again", failed);
             }

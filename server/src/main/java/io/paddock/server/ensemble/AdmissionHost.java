@@ -1,6 +1,5 @@
 package io.paddock.server.ensemble;
 
-import io.paddock.raft.DurableFiles;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftSettings;
@@ -12,7 +11,6 @@ import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
 import io.paddock.server.ensemble.reconfig.ListedServers;
 import io.paddock.server.ensemble.reconfig.RaftMembers;
 import io.paddock.server.process.RestartHandler;
-import io.paddock.server.storage.DataDirectory;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,9 +25,8 @@ record AdmissionHost(
         FatalHandler fatal,
         RestartHandler restarts)
         implements Admission.Host {
-    static Set<Option> options(ServerConfig config, boolean isMigrated) throws IOException {
+    static Set<Option> options(ServerConfig config, boolean isMigrated) {
         EnsembleSettings ensemble = config.ensemble();
-        boolean isImported = DurableFiles.exists(DataDirectory.of(config).imported());
         Set<Option> options = EnumSet.allOf(Option.class);
         options.removeIf(option -> !switch (option) {
             case RECONFIG -> ensemble.reconfigEnabled() && !ensemble.isStandalone();
@@ -37,7 +34,6 @@ record AdmissionHost(
             case START_ALONE -> ensemble.startsAlone();
             case BOOTSTRAP_NEEDS_ALL -> ensemble.foundsWithAll();
             case MIGRATED -> isMigrated;
-            case IMPORTED -> isImported;
         });
         return options;
     }

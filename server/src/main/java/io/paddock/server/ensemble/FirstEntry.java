@@ -37,7 +37,7 @@ record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
      */
     void submit(int self, CoordinationMachine state) {
         List<byte[]> batches = new ArrayList<>();
-        // Only founders can have groups before their format. It keeps out releases that would count majorities.
+        // Only a new ensemble can have groups before their format. It keeps out releases that count majorities.
         boolean needsFormat =
                 RaftMember.votes(raft.members()).hasGroups() && !FormatFeature.GROUPS.isIn(state.format());
         if (needsFormat

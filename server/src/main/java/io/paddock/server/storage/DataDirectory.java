@@ -64,11 +64,6 @@ public record DataDirectory(Path root, Path logRoot) {
         return root.resolve("takeover");
     }
 
-    /** Exists from an import until this server first serves. */
-    public Path imported() {
-        return root.resolve("imported");
-    }
-
     /** Exists while {@code migrate back} is not complete. */
     public Path goingBack() {
         return root.resolve("going-back");

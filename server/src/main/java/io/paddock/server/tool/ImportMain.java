@@ -69,8 +69,6 @@ public final class ImportMain {
         write(work);
         // That proves that the data is complete, and servers that join find a running ensemble.
         StandaloneWarmUp.run(config, work, new PaddockStarter(RUNNER::halt));
-        // Also for a standalone server, which may get its server.N lines before its first start.
-        DurableFiles.replace(work.imported(), new byte[0]);
         moveInPlace(work);
         clear(work);
         locks.forEach(DirectoryLock::close);

@@ -83,10 +83,9 @@ final class AdmissionLog {
                     "this server elects no leader until all voters answer, because the end that it has cut off its log may have had acknowledged writes; see docs/operate/runbooks/corrupt-files.md");
         }
         long own = ServerReport.of(after, facts).clusterId();
-        boolean mayHaveRival = facts.settings().has(AdmissionSettings.Option.IMPORTED) && !after.hasServed();
         for (int peer : step.foreign()) {
             if (isNewlyForeign(peer, replies.get(peer).report(), after.record())) {
-                foundForeign(peer, replies.get(peer).report(), own, mayHaveRival);
+                foundForeign(peer, replies.get(peer).report(), own);
             }
         }
     }
@@ -171,21 +170,12 @@ final class AdmissionLog {
         return !isFollowing && !Objects.equals(foreign.put(peer, report.clusterId()), report.clusterId());
     }
 
-    private static void foundForeign(int peer, ServerReport report, long own, boolean mayHaveRival) {
-        if (mayHaveRival) {
-            LOG.warn(
-                    "server {} has other data than this server has imported. It may have begun an empty tree while"
-                            + " this server was down, or imported too, but only one server of an ensemble may import."
-                            + " Compare the trees. Then stop the servers with the unwanted one, move their data away"
-                            + " except myid, and start them again",
-                    peer);
-        } else {
-            LOG.warn(
-                    "server {} has the data of another ensemble: its history is {}, and that of this server is {}."
-                            + " They cannot join each other; correct its server.N line, or run 'paddock recover'",
-                    peer,
-                    ClusterId.text(report.clusterId()),
-                    ClusterId.text(own));
-        }
+    private static void foundForeign(int peer, ServerReport report, long own) {
+        LOG.warn(
+                "server {} has the data of another ensemble: its history is {}, and that of this server is {}."
+                        + " They cannot join each other; correct its server.N line, or run 'paddock recover'",
+                peer,
+                ClusterId.text(report.clusterId()),
+                ClusterId.text(own));
     }
 }

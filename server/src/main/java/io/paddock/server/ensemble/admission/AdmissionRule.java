@@ -320,31 +320,50 @@ public final class AdmissionRule {
                 || !AdmissionSettings.isStandalone(servers)) {
             return Optional.empty();
         }
+        return Optional.of(grow());
+    }
+
+    /** Other listed servers may have been standalone too, so this one must not begin as their only voter. */
+    private Step grow() {
         Set<Integer> founders = new TreeSet<>(replies.keySet());
         founders.removeIf(peer -> {
             ServerReport report = replies.get(peer).report();
-            return !report.hasLog() || !report.membership().includes(settings.self());
+            return !report.hasLog()
+                    || !report.membership().hasVoter(peer)
+                    || !report.membership().includes(settings.self());
         });
-        if (!founders.isEmpty() && Quorum.ofMembers(settings.listed()).meetsEveryQuorum(founders)) {
-            return Optional.of(refuse("this server has data, but the other servers have formed an ensemble without it:"
-                    + " compare the copies before you remove one; " + RECOVER));
+        Quorum listed = Quorum.ofMembers(settings.listed());
+        if (!founders.isEmpty() && listed.meetsEveryQuorum(founders)) {
+            return refuse("this server has data, but the other servers have formed an ensemble without it:"
+                    + " compare the copies before you remove one; " + RECOVER);
         }
-        if (settings.has(Option.IMPORTED)) {
-            // Others may have imported too. A branch needs a quorum, and each empty server joins only one.
-            return Optional.of(beginAgain(recovery().source(settings.listed(), LogPosition.START)));
+        if (!listed.voters().contains(settings.self())) {
+            return refuse("this server has the data of a standalone server, but is an observer, which cannot lead the"
+                    + " others. Make it a participant in the server.N lines of all servers until they have its data");
         }
-        List<RaftMember> itself = settings.listed().stream()
-                .filter(line -> line.id() == settings.self())
-                // Groups come with a membership change, which checks the format.
-                .map(line -> line.withVote(Vote.PLAIN))
-                .toList();
-        return Optional.of(beginAgain(record.edited(draft -> {
+        if (settings.listed().size() > 1) {
+            // An empty server joins only one branch. Former members have older copies, and give them up.
+            return beginAgain(recovery().source(settings.listed(), own.last()));
+        }
+        // Groups come with a membership change, which checks the format.
+        List<RaftMember> itself = List.of(settings.listed().get(0).withVote(Vote.PLAIN));
+        return beginAgain(record.edited(draft -> {
             draft.membership = LogMembership.of(itself, own.last());
             draft.task = Task.FORCE_MEMBERSHIP;
-        })));
+        }));
+    }
+
+    /** Only the source can be the first leader of a branch, and it must begin a term for that. */
+    private boolean isOnlyCopyOfBranch() {
+        return own.isSourceOfBranch()
+                && own.term() <= own.branch().orElseThrow().term()
+                && survey.reports().noneMatch(ServerReport::hasLog);
     }
 
     private Step leaveEnsemble() {
+        if (isOnlyCopyOfBranch()) {
+            return beginAgain(recovery().source(settings.listed(), LogPosition.START));
+        }
         String problem = "the data belongs to the ensemble of servers "
                 + RaftMember.roster(survey.known().servers())
                 + ", but the configuration lists no other servers: add their server.N lines. ";

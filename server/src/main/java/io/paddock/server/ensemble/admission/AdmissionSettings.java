@@ -48,8 +48,6 @@ public record AdmissionSettings(int self, List<RaftMember> listed, Set<Option> o
         /** {@code paddock.newEnsembleNeedsAll}. */
         BOOTSTRAP_NEEDS_ALL,
         /** A quorum has just agreed with this server on the state of a ZooKeeper ensemble, so it need not ask. */
-        MIGRATED,
-        /** This server has not served since its import, so it must not begin as the only voter. */
-        IMPORTED
+        MIGRATED
     }
 }

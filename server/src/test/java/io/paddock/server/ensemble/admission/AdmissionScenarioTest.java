@@ -2,7 +2,6 @@ package io.paddock.server.ensemble.admission;
 
 import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.ALLOW_WIPED;
 import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.BOOTSTRAP_NEEDS_ALL;
-import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.IMPORTED;
 import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.RECONFIG;
 import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.START_ALONE;
 import static io.paddock.server.ensemble.admission.Event.backUp;
@@ -49,7 +48,7 @@ final class AdmissionScenarioTest {
     @Test
     void aFormerStandaloneServerThatRestartsWhileItCatchesUpJoins() {
         Scenario run = serving("1:standalone")
-                .prepare("1 2 3", 1)
+                .prepare("1", 1)
                 .reconfig("1 2 3", 2, 3)
                 .then(wipe(), 1)
                 .settle();
@@ -60,9 +59,8 @@ final class AdmissionScenarioTest {
     }
 
     @Test
-    void anImportedServerServesOnlyWithAQuorumOfItsLines() {
-        Scenario run =
-                serving("1:standalone").then(configure("1 2 3", IMPORTED), 1).then(configure("1 2 3"), 2, 3);
+    void aFormerStandaloneServerServesOnlyWithAQuorumOfItsLines() {
+        Scenario run = serving("1:standalone").write().then(configure("1 2 3"), 1, 2, 3);
 
         assertThat(run.start(1).servingIds()).isEmpty();
         assertThat(run.start(2).servingIds()).containsExactly(1, 2);
@@ -70,24 +68,58 @@ final class AdmissionScenarioTest {
     }
 
     @Test
-    void anImportedEnsembleWithReconfigHasAllListedServers() {
-        Scenario run = serving("1:standalone")
-                .then(configure("1 2 3 4:observer", IMPORTED, RECONFIG), 1)
-                .start(1)
-                .prepare("1 2 3 4:observer", 2, 3, 4);
+    void aFormerStandaloneServerWithReconfigHasAllListedServers() {
+        Scenario run = serving("1:standalone").prepare("1 2 3 4:observer", 1).prepare("1 2 3 4:observer", 2, 3, 4);
 
         assertThat(run.servingIds()).containsExactly(1, 2, 3, 4);
         assertThat(run.server(1).logMembership().quorum().voters()).containsExactly(1, 2, 3);
     }
 
     @Test
-    void anImportedServerDoesNotServeNextToAnother() {
-        Scenario run =
-                serving("1:standalone").then(configure("1 2 3", IMPORTED), 1).start(1);
+    void aFormerStandaloneServerDoesNotServeNextToAnother() {
+        Scenario run = serving("1:standalone").then(configure("1 2 3"), 1).start(1);
 
         run.withForeignLeader(2, "2").start(1);
 
         assertThat(run.server(1).serves()).isFalse();
+    }
+
+    @Test
+    void aFormerStandaloneServerThatListsOnlyItselfServesAtOnceWithItsClusterId() {
+        Scenario run = serving("1:standalone").write();
+        long clusterId = run.server(1).clusterId();
+
+        assertThat(run.prepare("1", 1).servingIds()).containsExactly(1);
+        assertThat(run.server(1).clusterId()).isEqualTo(clusterId);
+    }
+
+    @Test
+    void aFormerStandaloneServerDoesNotStartAsAnObserver() {
+        Scenario run = serving("1:standalone").prepare("1:observer 2 3", 1);
+
+        assertThat(run.server(1).status).isEqualTo(Status.OFF);
+        assertThat(run.then(configure("1:standalone"), 1).start(1).servingIds()).containsExactly(1);
+    }
+
+    @Test
+    void aFormerStandaloneServerCanGiveUpItsLinesUntilItHasLed() {
+        Scenario run = serving("1:standalone").write().prepare("1 2 3", 1);
+        assertThat(run.then(configure("1:standalone"), 1).start(1).servingIds()).containsExactly(1);
+
+        run.prepare("1 2 3", 1).prepare("1 2 3", 2).stop(2);
+
+        assertThat(run.then(configure("1:standalone"), 1).start(1).server(1).status)
+                .isEqualTo(Status.OFF);
+    }
+
+    @Test
+    void formerMembersWithTheirDataRejoinAServerThatWasStandaloneMeanwhile() {
+        Scenario run = serving("1 2 3", RECONFIG).write().reconfig("1").stop(2, 3);
+        run.then(configure("1:standalone"), 1).start(1).write().stop(1);
+
+        run.then(configure("1 2 3"), 1, 2, 3).start(2, 3).start(1);
+
+        assertThat(run.servingIds()).containsExactly(1, 2, 3);
     }
 
     @Test
@@ -285,7 +317,7 @@ final class AdmissionScenarioTest {
     void startAloneWorksOnlyOnce() {
         Scenario run = serving("1 2 3").then(wipe(), 2, 3).then(configure("1:standalone"), 1);
         assertThat(run.then(consent(START_ALONE), 1).start(1).servingIds()).containsExactly(1);
-        run.prepare("1 2 3", 1).reconfig("1 2 3", 2, 3).stop(2, 3);
+        run.prepare("1 2 3", 1).prepare("1 2 3", 2, 3).stop(2, 3);
 
         run.then(configure("1:standalone", START_ALONE), 1).start(1);
 

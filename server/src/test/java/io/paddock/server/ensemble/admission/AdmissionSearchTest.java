@@ -221,8 +221,7 @@ final class AdmissionSearchTest {
                                 .then(configure("1:standalone"), 1)
                                 .then(consent(START_ALONE), 1)
                                 .start(1)
-                                .prepare("1 2", 1)
-                                .reconfig("1 2", 2)
+                                .prepare("1 2", 1, 2)
                                 .search(configure("1:standalone", START_ALONE).at(1), crash(), write())));
     }
 
@@ -237,8 +236,22 @@ final class AdmissionSearchTest {
                         "growth from standalone",
                         () -> serving("1:standalone")
                                 .then(configure("1 2"), 1, 2)
-                                .search(reconfig("1 2"), wipe(), crash()),
+                                .search(wipe(), crash(), write()),
                         WIPED_WITHOUT_WITNESS),
+                scope(
+                        "growth from standalone to three",
+                        () -> serving("1:standalone")
+                                .write()
+                                .prepare("1 2 3", 1)
+                                .then(configure("1 2 3"), 2, 3)
+                                .search(wipe().or(crash()), write())),
+                scope(
+                        "growth is taken back",
+                        () -> serving("1:standalone")
+                                .write()
+                                .prepare("1 2", 1)
+                                .then(configure("1 2"), 2)
+                                .search(configure("1:standalone").at(1), crash(), write())),
                 scope("shrinking to one", () -> three().search(reconfig("1"), wipe().or(crash()))),
                 scope(
                         "a copy from before growth",

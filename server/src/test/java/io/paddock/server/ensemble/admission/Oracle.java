@@ -255,12 +255,14 @@ record Oracle(ModelWorld world) {
                     || old.spentAllowances().contains(after.id)
                     || reached.stream()
                             .anyMatch(peer -> peer.stored.spentAllowances().contains(after.id));
-            // The import was the operator's step. It excuses no loss.
-            boolean followsImport = before.settings.has(Option.IMPORTED)
-                    && AdmissionSettings.isStandalone(before.logMembership().servers());
+            // The operator has added lines to a standalone server, or taken them back in time. That excuses no loss.
+            long parent = record.branch().get().parent();
+            boolean followsLines = before.settings.isStandalone()
+                    ? old.branch().isPresent() && acknowledged(parent).clusterId() != parent
+                    : AdmissionSettings.isStandalone(before.logMembership().servers());
             requireWithinLimits(
                     isChosen
-                            || followsImport
+                            || followsLines
                             || before.hasConsent
                             || (before.settings.has(Option.ALLOW_WIPED) && !isRemembered),
                     1,

@@ -1,6 +1,7 @@
 package io.paddock.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -80,6 +81,38 @@ final class ListedMembersTest {
             old.awaitServing(Deadline.in(TIMEOUT));
             assertThat(dataAt(old)).isEqualTo("before");
         }
+    }
+
+    @Test
+    void aSecondStandaloneServerWithTheSameLinesWaitsAndCanGoBack() throws Exception {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
+            ServerProcess second = ensemble.server(2);
+            fillAlone(ensemble.server(1));
+            fillAlone(second);
+            ensemble.server(1).start();
+            ensemble.server(3).start();
+            assertThat(dataAt(awaitServing(ensemble.server(3)))).isEqualTo("before");
+            ensemble.server(1).stop();
+
+            ServerJvm.start(second);
+
+            Deadline.in(TIMEOUT)
+                    .await(
+                            "server 2 serves, or says why it does not",
+                            () -> contentOf(second.log().toFile()).matches("(?s).*(cannot elect|is now LEADING).*"));
+            assertThat(second.words().answer("srvr")).contains("not currently serving");
+            assertThat(second.log()).content().contains("server 3 has the data of another ensemble");
+            second.stop();
+            list(second, "server\\..*");
+            second.start();
+            assertThat(dataAt(awaitServing(second))).isEqualTo("before");
+        }
+    }
+
+    private static ServerProcess awaitServing(ServerProcess server) throws Exception {
+        server.awaitServing(Deadline.in(TIMEOUT));
+        return server;
     }
 
     /** Runs the server alone once to create data, then restores its zoo.cfg. */

@@ -81,7 +81,7 @@ final class ImportedEnsembleTest {
         empty.awaitStatus("serving");
         first.paddock().stop();
         second.startPaddock();
-        assertThatItWaits(second, "only one server of an ensemble may import");
+        assertThatItWaits(second, "has the data of another ensemble");
         rival.stop();
 
         first.startPaddock();
