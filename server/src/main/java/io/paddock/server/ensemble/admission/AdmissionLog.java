@@ -55,7 +55,7 @@ final class AdmissionLog {
             loss = AdmissionRule.lossOf(after.record());
             LOG.warn("server {} has lost its data: {}", facts.self(), loss);
         }
-        recordChanged(before.record(), after.record());
+        recordChanged(facts.self(), before.record(), after.record());
         if (before.bootstrapAtMs() != 0
                 && after.record().condition() == Condition.SOUND
                 && replies.size() + 1 < facts.settings().listed().size()) {
@@ -126,7 +126,7 @@ final class AdmissionLog {
         }
     }
 
-    private void recordChanged(ServerRecord before, ServerRecord after) {
+    private void recordChanged(int self, ServerRecord before, ServerRecord after) {
         if (!after.rollback().equals(before.rollback()) && after.rollback().isPresent()) {
             LOG.warn(
                     "the ensemble was rolled back: it continues from the newest log of its voters, which ends at entry"
@@ -142,7 +142,11 @@ final class AdmissionLog {
         if (after.isLearning() && !before.isLearning() && !loss.isEmpty()) {
             LOG.warn("this server has lost its data: it does not vote until it has caught up with a leader");
         } else if (before.isLearning() && after.loss().isEmpty()) {
-            LOG.info("this server has caught up: it votes again, after term {}", after.termMin());
+            if (after.membership().hasVoter(self)) {
+                LOG.info("this server has caught up: it votes again, after term {}", after.termMin());
+            } else {
+                LOG.info("this server has caught up");
+            }
         }
     }
 

@@ -178,7 +178,7 @@ final class CarelessOperator {
         servers.stop(id);
         startDamaged(TableDamage.in(victim), "this server rebuilds its store");
         servers.stop(id);
-        startDamaged(LogDamage.in(victim), "it votes again");
+        startDamaged(LogDamage.in(victim), "this server has caught up");
     }
 
     /** Fills most of a table. A start reads nearly all other blocks, and so would find the bit without a check. */

@@ -36,7 +36,7 @@ final class DamagedStoreTest {
     private static final int ZNODES = 12;
     private static final int SESSION_TIMEOUT_MS = 40_000;
     private static final Duration FIRST_CHECK = Duration.ofSeconds(6);
-    private static final String HEALED = "it votes again";
+    private static final String HEALED = "this server has caught up";
     private static final String REBUILT = "this server rebuilds its store from ";
     private static final String FETCHED = REBUILT + "the snapshot of another server";
 
