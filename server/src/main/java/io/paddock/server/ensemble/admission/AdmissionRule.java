@@ -328,9 +328,7 @@ public final class AdmissionRule {
         Set<Integer> founders = new TreeSet<>(replies.keySet());
         founders.removeIf(peer -> {
             ServerReport report = replies.get(peer).report();
-            return !report.hasLog()
-                    || !report.membership().hasVoter(peer)
-                    || !report.membership().includes(settings.self());
+            return !report.hasLog() || !report.membership().includes(settings.self());
         });
         Quorum listed = Quorum.ofMembers(settings.listed());
         if (!founders.isEmpty() && listed.meetsEveryQuorum(founders)) {
@@ -342,8 +340,8 @@ public final class AdmissionRule {
                     + " others. Make it a participant in the server.N lines of all servers until they have its data");
         }
         if (settings.listed().size() > 1) {
-            // An empty server joins only one branch. Former members have older copies, and give them up.
-            return beginAgain(recovery().source(settings.listed(), own.last()));
+            // A branch needs a quorum, and each empty server joins only one.
+            return beginAgain(recovery().source(settings.listed(), LogPosition.START));
         }
         // Groups come with a membership change, which checks the format.
         List<RaftMember> itself = List.of(settings.listed().get(0).withVote(Vote.PLAIN));

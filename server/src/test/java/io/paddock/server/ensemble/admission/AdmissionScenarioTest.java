@@ -113,16 +113,6 @@ final class AdmissionScenarioTest {
     }
 
     @Test
-    void formerMembersWithTheirDataRejoinAServerThatWasStandaloneMeanwhile() {
-        Scenario run = serving("1 2 3", RECONFIG).write().reconfig("1").stop(2, 3);
-        run.then(configure("1:standalone"), 1).start(1).write().stop(1);
-
-        run.then(configure("1 2 3"), 1, 2, 3).start(2, 3).start(1);
-
-        assertThat(run.servingIds()).containsExactly(1, 2, 3);
-    }
-
-    @Test
     void aLearnerThatLosesItsRecordDoesNotRollBackToItsTimeAsTheOnlyVoter() {
         Scenario run = grown().then(wipe(), 1)
                 .settle()
