@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.admission;
 
 import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.ALLOW_WIPED;
+import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.BOOTSTRAP_NEEDS_ALL;
 import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.RECONFIG;
 import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.START_ALONE;
 import static io.paddock.server.ensemble.admission.Event.anyLoss;
@@ -243,8 +244,9 @@ final class AdmissionSearchTest {
                         () -> serving("1:standalone")
                                 .write()
                                 .prepare("1 2 3", 1)
-                                .then(configure("1 2 3"), 2, 3)
-                                .search(wipe().or(crash()), write())),
+                                .then(configure("1 2 3", BOOTSTRAP_NEEDS_ALL), 2, 3)
+                                .search(wipe().or(crash()), write()),
+                        WIPED_WITHOUT_WITNESS),
                 scope(
                         "growth is taken back",
                         () -> serving("1:standalone")
