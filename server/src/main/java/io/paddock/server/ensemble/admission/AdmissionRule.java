@@ -339,10 +339,13 @@ public final class AdmissionRule {
             return refuse("this server has the data of a standalone server, but is an observer, which cannot lead the"
                     + " others. Make it a participant in the server.N lines of all servers until they have its data");
         }
-        if (settings.listed().size() > 1) {
-            // A branch needs a quorum, and each empty server joins only one.
-            return beginAgain(recovery().source(settings.listed(), LogPosition.START));
-        }
+        // A branch needs a quorum, and each empty server joins only one.
+        return settings.listed().size() > 1
+                ? beginAgain(recovery().source(settings.listed(), LogPosition.START))
+                : continueAlone();
+    }
+
+    private Step continueAlone() {
         // Groups come with a membership change, which checks the format.
         List<RaftMember> itself = List.of(settings.listed().get(0).withVote(Vote.PLAIN));
         return beginAgain(record.edited(draft -> {
@@ -360,7 +363,8 @@ public final class AdmissionRule {
 
     private Step leaveEnsemble() {
         if (isOnlyCopyOfBranch()) {
-            return beginAgain(recovery().source(settings.listed(), LogPosition.START));
+            // It keeps the cluster ID, so empty servers that have taken that ID follow its next branch.
+            return continueAlone();
         }
         String problem = "the data belongs to the ensemble of servers "
                 + RaftMember.roster(survey.known().servers())

@@ -103,10 +103,12 @@ final class AdmissionScenarioTest {
 
     @Test
     void aFormerStandaloneServerCanGiveUpItsLinesUntilItHasLed() {
-        Scenario run = serving("1:standalone").write().prepare("1 2 3", 1);
+        Scenario run = serving("1:standalone").write().prepare("1 2 3 4 5", 1).prepare("1 2 3 4 5", 2);
+        assertThat(run.servingIds()).isEmpty();
         assertThat(run.then(configure("1:standalone"), 1).start(1).servingIds()).containsExactly(1);
 
-        run.prepare("1 2 3", 1).prepare("1 2 3", 2).stop(2);
+        assertThat(run.prepare("1 2 3", 1).servingIds()).containsExactly(1, 2);
+        run.stop(2);
 
         assertThat(run.then(configure("1:standalone"), 1).start(1).server(1).status)
                 .isEqualTo(Status.OFF);

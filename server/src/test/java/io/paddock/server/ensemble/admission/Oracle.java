@@ -255,11 +255,9 @@ record Oracle(ModelWorld world) {
                     || old.spentAllowances().contains(after.id)
                     || reached.stream()
                             .anyMatch(peer -> peer.stored.spentAllowances().contains(after.id));
-            // The operator has added lines to a standalone server, or taken them back in time. That excuses no loss.
-            long parent = record.branch().get().parent();
-            boolean followsLines = before.settings.isStandalone()
-                    ? old.branch().isPresent() && acknowledged(parent).clusterId() != parent
-                    : AdmissionSettings.isStandalone(before.logMembership().servers());
+            // The operator has added lines to a standalone server. That excuses no loss.
+            boolean followsLines = !before.settings.isStandalone()
+                    && AdmissionSettings.isStandalone(before.logMembership().servers());
             requireWithinLimits(
                     isChosen
                             || followsLines

@@ -1,7 +1,7 @@
 package io.paddock.cluster.membership;
 
+import static io.paddock.cluster.fault.Operator.logOf;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.contentOf;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -95,14 +95,16 @@ final class ListedMembersTest {
             assertThat(dataAt(awaitServing(ensemble.server(3)))).isEqualTo("before");
             ensemble.server(1).stop();
 
+            int logged = logOf(second).length();
             ServerJvm.start(second);
 
             Deadline.in(TIMEOUT)
                     .await(
                             "server 2 serves, or says why it does not",
-                            () -> contentOf(second.log().toFile()).matches("(?s).*(cannot elect|is now LEADING).*"));
-            assertThat(second.words().answer("srvr")).contains("not currently serving");
-            assertThat(second.log()).content().contains("server 3 has the data of another ensemble");
+                            () -> logOf(second).substring(logged).matches("(?s).*(cannot elect|is now LEADING).*"));
+            assertThat(logOf(second).substring(logged))
+                    .contains("server 3 has the data of another ensemble")
+                    .doesNotContain("is now LEADING");
             second.stop();
             list(second, "server\\..*");
             second.start();
