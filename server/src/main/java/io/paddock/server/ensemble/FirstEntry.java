@@ -40,6 +40,9 @@ record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
         // Only a new ensemble can have groups before their format. It keeps out releases that count majorities.
         boolean needsFormat =
                 RaftMember.votes(raft.members()).hasGroups() && !FormatFeature.GROUPS.isIn(state.format());
+        if (needsFormat) {
+            LOG.info("the ensemble begins with groups, so it writes format {} from now on", EnsembleFormat.CURRENT);
+        }
         if (needsFormat
                 || (state.position().zxid() == 0
                         && state.format() < EnsembleFormat.CURRENT
