@@ -170,6 +170,10 @@ class ShellPageTest {
             checkTranscript(block);
         }
         typed("get /shop/.provisioned").contains("\"source\":\"config.yaml\"", "\"revision\":", "\"by\":");
+        for (String job : List.of(">comment.md", "apply orders.plan", "Nothing to do")) {
+            checkTranscript(job);
+        }
+        file("comment.md").startsWith("### Plan of `orders-production`").contains("+ /orders/pool-size");
         checkTranscript("export /shop");
         checkTranscript("mirror /shop");
         for (String name : List.of("shop.json", "second.json")) {
@@ -181,7 +185,8 @@ class ShellPageTest {
 
     /** Runs the commands of a block, each of which must print exactly the lines below it. */
     private void checkTranscript(String part) throws IOException, InterruptedException {
-        for (String step : page.take(part).substring(2).split("(?m)^\\$ ", -1)) {
+        String block = page.take(part).stripTrailing().stripIndent();
+        for (String step : block.substring(2).split("(?m)^\\$ ", -1)) {
             String[] lines = step.split("\n", 2);
             Matcher documented = STATUS.matcher(lines[0]);
             bash("exec 2>&1; " + lines[0], documented.find() ? Integer.parseInt(documented.group(1)) : 0)
