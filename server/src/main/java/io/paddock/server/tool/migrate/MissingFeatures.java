@@ -26,7 +26,8 @@ final class MissingFeatures {
     private static final String INVISIBLE = "this check cannot see whether you need these, which Paddock lacks:"
             + " logback.xml, jars that you have added to ZooKeeper's directory (name them in CLASSPATH), JMX beans for connections, writable JMX attributes, the admin commands"
             + " initial_configuration and system_properties, the toolkits for logs and snapshots, a reconfig that moves"
-            + " a member or its client port or adds a voter that is down, ZooKeeperServerEmbedded, Windows";
+            + " a member or its client port or adds a voter that is down, a server inside an application (tests can"
+            + " use paddock-testing), Windows";
 
     /** A setting, a regular expression for the values that turn its feature on, and what Paddock does instead. */
     private record Feature(String setting, String activeValues, String consequence) {}
