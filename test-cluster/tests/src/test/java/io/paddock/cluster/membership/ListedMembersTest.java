@@ -100,7 +100,7 @@ final class ListedMembersTest {
 
             Deadline.in(TIMEOUT)
                     .await(
-                            "server 2 serves, or says why it does not",
+                            "server 2 serves, or logs why it does not",
                             () -> logOf(second).substring(logged).matches("(?s).*(cannot elect|is now LEADING).*"));
             assertThat(logOf(second).substring(logged))
                     .contains("server 3 has the data of another ensemble")
