@@ -143,9 +143,12 @@ class LeaderLinkTest {
         SSLEngine engine = SSLContext.getDefault().createSSLEngine();
         engine.setUseClientMode(true);
 
-        EmbeddedChannel channel =
-                new EmbeddedChannel(new SslHandler(engine), new Initiator(hello, LEADER, dialled.get(0), acceptance));
+        EmbeddedChannel channel = new EmbeddedChannel(
+                new SslHandler(engine),
+                PeerFraming.connecting(Integer.MAX_VALUE, false),
+                new Initiator(hello, LEADER, dialled.get(0), acceptance));
         long meanwhileMs = link.inactiveMs(LEADER);
+        assertThat(channel.isActive()).as("the handshake goes on").isTrue();
         channel.pipeline().fireUserEventTriggered(SslHandshakeCompletionEvent.SUCCESS);
 
         assertThat(beforeMs).isEqualTo(Long.MAX_VALUE);
