@@ -477,6 +477,7 @@ public final class PaddockServer implements AutoCloseable {
         if (!hasLeader) {
             return;
         }
+        host.run().beginsToServe();
         replication.leases().leaderFound();
         if (listeners.gate().endReadOnly()) {
             replicated.connections().sendAllAway("this server has left read-only mode");

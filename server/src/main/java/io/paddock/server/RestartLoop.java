@@ -40,6 +40,7 @@ public final class RestartLoop {
     private long pauseMs;
     private long begunNanos;
     private volatile ServerRun current = new ServerRun();
+    private volatile boolean isStarting;
 
     /** Changed under the lock of this, so that the process does not exit while a restart closes the server. */
     private volatile Optional<PaddockServer> server = Optional.empty();
@@ -112,6 +113,7 @@ public final class RestartLoop {
                 LOG.warn("this server restarts to repair its data: {}", reason);
             }
         };
+        isStarting = true;
         try {
             started(PaddockServer.start(
                     config, new PaddockServer.Host(fatal, restart, listeners.get(), run, droppedLogMessages)));
@@ -122,7 +124,14 @@ public final class RestartLoop {
             }
             LOG.debug("a start was cancelled", failed);
             return false;
+        } finally {
+            startEnded();
         }
+    }
+
+    private synchronized void startEnded() {
+        isStarting = false;
+        notifyAll();
     }
 
     private synchronized void started(PaddockServer running) {
@@ -163,17 +172,29 @@ public final class RestartLoop {
     }
 
     /**
-     * Ends the loop. Cancels a start in progress without waiting for it.
+     * Ends the loop. Cancels a start in progress without waiting for it, unless that server already serves.
      *
      * @param how stops or closes a server that has started
      * @return whether there was such a server
      */
     public synchronized boolean stop(Consumer<PaddockServer> how) {
+        awaitServingStart();
         boolean hasStarted = server.isPresent();
         stopped.countDown();
         current.end();
         closeServer(how);
         return hasStarted;
+    }
+
+    /** The other servers may count on this one for their quorum. The rest of its start waits for none of them. */
+    private synchronized void awaitServingStart() {
+        try {
+            while (isStarting && current.mayServe()) {
+                wait();
+            }
+        } catch (InterruptedException hurried) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private synchronized void closeServer(Consumer<PaddockServer> how) {

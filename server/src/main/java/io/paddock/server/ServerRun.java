@@ -14,6 +14,7 @@ final class ServerRun {
         T run() throws IOException;
     }
 
+    private volatile boolean mayServe;
     private boolean hasEnded;
     private Optional<Thread> waiting = Optional.empty();
 
@@ -26,6 +27,15 @@ final class ServerRun {
         waiting.ifPresent(Thread::interrupt);
         notifyAll();
         return true;
+    }
+
+    /** Records that the server leads or follows, which can be before its start returns. Takes no lock. */
+    void beginsToServe() {
+        mayServe = true;
+    }
+
+    boolean mayServe() {
+        return mayServe;
     }
 
     synchronized boolean hasEnded() {

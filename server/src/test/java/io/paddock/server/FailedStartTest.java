@@ -112,6 +112,24 @@ final class FailedStartTest {
         assertStarts();
     }
 
+    /** A cancelled start would skip the wait for the quorum, although the other servers count on this one. */
+    @Test
+    void aServerThatServesBeforeItsStartHasReturnedIsStoppedLikeAnyOther() throws Exception {
+        RestartLoop loop = loop("");
+        FutureTask<Boolean> running;
+        boolean hadStarted;
+
+        // The start needs this monitor to return.
+        synchronized (loop) {
+            running = run(loop);
+            Wait.until("the server serves", () -> starts.get() == 1);
+            hadStarted = loop.stop(PaddockServer::stop);
+        }
+
+        running.get(1, TimeUnit.MINUTES);
+        assertThat(hadStarted).isTrue();
+    }
+
     @Test
     void aRunningServerRestartsToRebuildItsStore() throws Exception {
         assertStarts();

@@ -188,27 +188,26 @@ public final class PeerRequestHandler implements PeerHandler {
 
     @Override
     public PeerStatus status() {
+        // Asked once: a report that Raft runs, without a presence, would make a stopping server look ready.
+        Optional<Parts> running = parts.filter(open -> open.raft().isRunning());
         return new PeerStatus(
                 Optional.of(new Release(ProductVersion.release(), EnsembleFormat.CURRENT)),
-                Optional.of(report()),
+                Optional.of(report(running)),
                 parts.map(open -> open.published().digestSamples()).orElse(List.of()),
                 parts.map(open -> PeerWriteDelays.withDelay(open.stats().get(), open.published()))
                         .orElse(ServerStats.NONE),
                 admission.state().record().counters().marks(),
                 OptionalLong.of(System.currentTimeMillis()),
-                parts.filter(open -> open.raft().isRunning())
-                        .map(open -> open.presence().get()),
+                running.map(open -> open.presence().get()),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private PeerReport report() {
-        Optional<RaftRole> role = parts.map(Parts::raft)
-                .filter(RaftNode::isRunning)
-                .map(raft -> raft.status().role());
+    private PeerReport report(Optional<Parts> running) {
+        Optional<RaftRole> role = running.map(open -> open.raft().status().role());
         ServerReport own = admission.report();
         return new PeerReport(
-                role.map(running -> running == RaftRole.LEADER ? PeerReport.Phase.LEADING : PeerReport.Phase.RUNNING)
+                role.map(current -> current == RaftRole.LEADER ? PeerReport.Phase.LEADING : PeerReport.Phase.RUNNING)
                         .orElse(PeerReport.Phase.STARTING),
                 admission.isLost(),
                 damage.isPresent(),
