@@ -141,11 +141,14 @@ final class HealthCheck {
             String list = byRelease.entrySet().stream()
                     .map(same -> same.getKey() + " on server " + String.join(", ", same.getValue()))
                     .collect(Collectors.joining("; "));
+            boolean hasNewerFormat =
+                    servers.stream().flatMap(server -> server.release().stream()).anyMatch(its -> its.format() > format);
             return Optional.of(ofEnsemble(
                     Severity.WARNING,
                     "upgrade",
                     "The servers run different releases: " + list + ".",
-                    "Upgrade the remaining servers one at a time, then run the shell's `upgrade finalize`."));
+                    "Upgrade the remaining servers one at a time"
+                            + (hasNewerFormat ? ", then run the shell's `upgrade finalize`." : ".")));
         }
         int common = servers.stream()
                 .mapToInt(server -> server.release().map(Release::format).orElse(format))
@@ -162,10 +165,14 @@ final class HealthCheck {
     }
 
     /** A server that is silent or runs an earlier release may have a schedule. */
-    private static Optional<Problem> backups(List<ServerView> servers) {
-        if (!servers.stream()
+    private static boolean lacksBackupSchedule(List<ServerView> servers) {
+        return servers.stream()
                 .allMatch(server ->
-                        server.stats().get(Stat.BACKUP_INTERVAL_SECONDS).orElse(1) == 0)) {
+                        server.stats().get(Stat.BACKUP_INTERVAL_SECONDS).orElse(1) == 0);
+    }
+
+    private static Optional<Problem> backups(List<ServerView> servers) {
+        if (!lacksBackupSchedule(servers)) {
             return Optional.empty();
         }
         String remedy = "Set `paddock.backupIntervalHours`, unless you save backups with the shell's `snapshot save`.";
@@ -192,6 +199,9 @@ final class HealthCheck {
                 .filter(server -> server.stats().get(Stat.STALE_FILES).orElse(0) != 0)
                 .map(ServerView::id)
                 .toList();
+        String schedule = lacksBackupSchedule(servers)
+                ? "Set `paddock.backupIntervalHours`, or use the shell's `snapshot save`."
+                : "Let the job copy Paddock's backups instead.";
         return ids.isEmpty()
                 ? Optional.empty()
                 : Optional.of(ofEnsemble(
@@ -199,8 +209,8 @@ final class HealthCheck {
                         "backup-stale",
                         "A backup job that copies version-2 saves old data: servers " + ids
                                 + " still have ZooKeeper's files, which Paddock does not update.",
-                        "Set `paddock.backupIntervalHours`, or use the shell's `snapshot save`. When you have decided"
-                                + " to stay with Paddock, run `paddock migrate finalize` on each of these machines."));
+                        schedule + " When you have decided to stay with Paddock, run `paddock migrate finalize` on each"
+                                + " of these machines."));
     }
 
     private static Problem ofEnsemble(Severity severity, String kind, String text, String remedy) {

@@ -123,6 +123,23 @@ class HealthCheckTest {
         assertThat(health.problems().get(0).text()).contains("version-2", "[1, 3]");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, true", "86400, false"})
+    void oldFilesAskForAScheduleOnlyIfThereIsNone(String intervalSeconds, boolean isAsked) {
+        Member server = server(
+                1,
+                "standalone",
+                Map.of("condition.stale_files", "1", "condition.backup_interval_seconds", intervalSeconds));
+
+        String remedy = check(List.of(server), EnsembleFormat.CURRENT, NOW)
+                .problems()
+                .get(0)
+                .remedy();
+
+        assertThat(remedy).contains("migrate finalize");
+        assertThat(remedy.contains("backupIntervalHours")).isEqualTo(isAsked);
+    }
+
     @Test
     void aLeaderThatNoFollowerCanConnectToIsStillTheLeader() {
         Map<String, String> stalled =
@@ -317,6 +334,29 @@ class HealthCheckTest {
                 .extracting(Problem::remedy)
                 .asString()
                 .contains("upgrade finalize");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, true"})
+    void mixedReleasesAskToFinalizeOnlyIfOneHasANewerFormat(int formatsBehind, boolean isAsked) {
+        int format = EnsembleFormat.CURRENT - formatsBehind;
+        PeerStatus now = server(3, "follower", Map.of()).status().orElseThrow();
+        PeerStatus earlier = new PeerStatus(
+                Optional.of(new Release("0.0.1", format)),
+                now.report(),
+                List.of(),
+                now.stats(),
+                Map.of(),
+                OptionalLong.empty());
+
+        Health health = check(
+                List.of(server(1, "leader", Map.of()), server(2, "follower", Map.of()), answering(3, earlier)),
+                format,
+                NOW);
+
+        assertThat(kindsAndServers(health)).containsExactly("upgrade0");
+        assertThat(health.problems().get(0).remedy().contains("upgrade finalize"))
+                .isEqualTo(isAsked);
     }
 
     @Test

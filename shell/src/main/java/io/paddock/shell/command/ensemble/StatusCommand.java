@@ -50,7 +50,8 @@ public final class StatusCommand implements ShellCommand {
         if (isLong && servers.stream().anyMatch(ServerReport::isHidingMetrics)) {
             call.output()
                     .remark("STORE and FREE need the four-letter command mntr: set"
-                            + " 4lw.commands.whitelist=mntr,srvr in zoo.cfg");
+                            + " 4lw.commands.whitelist=mntr,srvr in zoo.cfg. Without it, FORMAT is missing too,"
+                            + " and TERM is that of the last transaction");
         }
         if (isLong && !call.output().isJson() && servers.stream().anyMatch(ServerReport::isServing)) {
             printReach(call);
