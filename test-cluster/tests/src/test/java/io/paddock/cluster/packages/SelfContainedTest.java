@@ -123,7 +123,8 @@ final class SelfContainedTest {
                 .results()
                 .map(command -> "\"$home\"/" + command.group(1))
                 .toList();
-        // The default ports may belong to a developer's server, so this has a network of its own.
+        // The default ports may belong to a developer's server, or to the note that its migration has left in /var/tmp.
+        // So this has a network and a /var/tmp of its own.
         String lines =
                 "! java -version || exit; ! touch \"$home/lib/x\" || exit; trap '\"$home\"/bin/stop-server.sh' EXIT\n"
                         + String.join("\n", commands)
@@ -136,7 +137,7 @@ final class SelfContainedTest {
                 "--net",
                 "sh",
                 "-ec",
-                "ip link set lo up\n" + asNobody(),
+                "ip link set lo up; mount -t tmpfs none /var/tmp\n" + asNobody(),
                 "sh",
                 home + "",
                 directory + "",
