@@ -7,6 +7,7 @@ import java.util.Optional;
 
 /** The deliberate bugs, each with the faults that usually reveal it and the checks that it violates. */
 public enum PlantedBug {
+    /** It spares a leader's first entry. Otherwise a contested first election breaks the ensemble before any check. */
     EARLY_ACKNOWLEDGEMENT(
             "the leader acknowledges writes that only it has",
             "isolate",
@@ -16,7 +17,9 @@ public enum PlantedBug {
                     "        RaftConfigurationImpl members = server.getRaftConf();\n",
                     """
                             synchronized (server) {
-                                leader.updateCommit(leader.raftLog.getFlushIndex(), leader.raftLog.getFlushIndex());
+                                if (leader.isReady()) {
+                                    leader.updateCommit(leader.raftLog.getFlushIndex(), leader.raftLog.getFlushIndex());
+                                }
                             }
                             RaftConfigurationImpl members = server.getRaftConf();
                     """)),
