@@ -141,8 +141,9 @@ final class HealthCheck {
             String list = byRelease.entrySet().stream()
                     .map(same -> same.getKey() + " on server " + String.join(", ", same.getValue()))
                     .collect(Collectors.joining("; "));
-            boolean hasNewerFormat =
-                    servers.stream().flatMap(server -> server.release().stream()).anyMatch(its -> its.format() > format);
+            boolean hasNewerFormat = servers.stream()
+                    .flatMap(server -> server.release().stream())
+                    .anyMatch(its -> its.format() > format);
             return Optional.of(ofEnsemble(
                     Severity.WARNING,
                     "upgrade",
