@@ -166,14 +166,10 @@ final class HealthCheck {
     }
 
     /** A server that is silent or runs an earlier release may have a schedule. */
-    private static boolean lacksBackupSchedule(List<ServerView> servers) {
-        return servers.stream()
-                .allMatch(server ->
-                        server.stats().get(Stat.BACKUP_INTERVAL_SECONDS).orElse(1) == 0);
-    }
-
     private static Optional<Problem> backups(List<ServerView> servers) {
-        if (!lacksBackupSchedule(servers)) {
+        if (!servers.stream()
+                .allMatch(server ->
+                        server.stats().get(Stat.BACKUP_INTERVAL_SECONDS).orElse(1) == 0)) {
             return Optional.empty();
         }
         String remedy = "Set `paddock.backupIntervalHours`, unless you save backups with the shell's `snapshot save`.";
@@ -200,9 +196,12 @@ final class HealthCheck {
                 .filter(server -> server.stats().get(Stat.STALE_FILES).orElse(0) != 0)
                 .map(ServerView::id)
                 .toList();
-        String schedule = lacksBackupSchedule(servers)
-                ? "Set `paddock.backupIntervalHours`, or use the shell's `snapshot save`."
-                : "Let the job copy Paddock's backups instead.";
+        boolean hasSchedule = servers.stream()
+                .anyMatch(server ->
+                        server.stats().get(Stat.BACKUP_INTERVAL_SECONDS).orElse(0) > 0);
+        String schedule = hasSchedule
+                ? "Let the job copy Paddock's backups instead."
+                : "Set `paddock.backupIntervalHours`, or use the shell's `snapshot save`.";
         return ids.isEmpty()
                 ? Optional.empty()
                 : Optional.of(ofEnsemble(

@@ -126,14 +126,14 @@ class HealthCheckTest {
     @ParameterizedTest
     @CsvSource({"0, true", "86400, false"})
     void oldFilesAskForAScheduleOnlyIfThereIsNone(String intervalSeconds, boolean isAsked) {
-        Member server = server(
-                1,
-                "standalone",
-                Map.of("condition.stale_files", "1", "condition.backup_interval_seconds", intervalSeconds));
+        Map<String, String> stale =
+                Map.of("condition.stale_files", "1", "condition.backup_interval_seconds", intervalSeconds);
+        List<Member> members = List.of(server(1, "leader", stale), server(2, "follower", stale), silent(3, true));
 
-        String remedy = check(List.of(server), EnsembleFormat.CURRENT, NOW)
-                .problems()
-                .get(0)
+        String remedy = check(members, EnsembleFormat.CURRENT, NOW).problems().stream()
+                .filter(problem -> problem.kind().equals("backup-stale"))
+                .findFirst()
+                .orElseThrow()
                 .remedy();
 
         assertThat(remedy).contains("migrate finalize");
