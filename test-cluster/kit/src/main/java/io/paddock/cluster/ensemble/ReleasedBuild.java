@@ -40,6 +40,9 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
     /** Release 0.5.0: format 7. */
     public static final String FIFTH = "e3c2d519";
 
+    /** Release 0.6.0: format 7. */
+    public static final String SIXTH = "6b249e77";
+
     private static final String ERROR_PRONE = "<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>";
 
     /** A build without arguments for its JVMs. */
