@@ -1,10 +1,12 @@
 package io.paddock.store;
 
+import org.rocksdb.LevelMetaData;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** Reads the {@link RocksBacklog} from RocksDB's properties. Only for the writer. */
+/** Reads the {@link RocksBacklog} from RocksDB's numbers. Its texts depend on the locale. Only for the writer. */
 final class BacklogMeter {
+    private static final System.Logger LOG = System.getLogger(BacklogMeter.class.getName());
 
     /** No setting: only tests pretend a backlog, which would take gigabytes of writes. */
     private static final long ADDED_BYTES = Long.getLong("io.paddock.addedBacklogMib", 0) << 20;
@@ -14,16 +16,32 @@ final class BacklogMeter {
     private int firstLevelFiles;
     private long firstLevelBytes;
     private long pendingBytes;
+    private boolean hasWarned;
 
     BacklogMeter(RocksDB database) {
         this.database = database;
     }
 
-    RocksBacklog measure() throws RocksDBException {
+    /** Returns no backlog if the measurement fails. RocksDB then still slows writes at its own limits. */
+    RocksBacklog measure() {
+        try {
+            return read();
+        } catch (RocksDBException | RuntimeException failed) {
+            if (!hasWarned) {
+                hasWarned = true;
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "cannot measure the backlog of the store, so a bulk load may delay other clients: " + failed);
+            }
+            return RocksBacklog.NONE;
+        }
+    }
+
+    private RocksBacklog read() throws RocksDBException {
         long current = database.getLongProperty("rocksdb.current-super-version-number");
         if (current != version) {
-            version = current;
             measureTables();
+            version = current;
         }
         return new RocksBacklog(
                 Math.toIntExact(database.getLongProperty("rocksdb.num-immutable-mem-table")),
@@ -35,10 +53,9 @@ final class BacklogMeter {
 
     /** Visits all tables, which change only with the version. */
     private void measureTables() throws RocksDBException {
-        firstLevelFiles = Integer.parseInt(database.getProperty("rocksdb.num-files-at-level0"));
-        // The map leaves out a level that has never had a file.
-        String bytes = database.getMapProperty("rocksdb.cfstats").getOrDefault("compaction.L0.SizeBytes", "0");
-        firstLevelBytes = (long) Double.parseDouble(bytes);
+        LevelMetaData firstLevel = database.getColumnFamilyMetaData().levels().get(0);
+        firstLevelFiles = firstLevel.files().size();
+        firstLevelBytes = firstLevel.size();
         pendingBytes = database.getLongProperty("rocksdb.estimate-pending-compaction-bytes");
     }
 }

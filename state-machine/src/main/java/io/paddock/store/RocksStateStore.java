@@ -337,14 +337,14 @@ final class RocksStateStore implements Disk {
         });
     }
 
-    private void paceMerging(int written) throws RocksDBException {
+    private void paceMerging(int written) {
         long pace = compactionThrottle.afterWriting(written, measure().firstLevelFiles(), System.nanoTime());
         if (!writeDelay.isNear()) {
             options.pace(pace);
         }
     }
 
-    private RocksBacklog measure() throws RocksDBException {
+    private RocksBacklog measure() {
         RocksBacklog measured = backlog.measure();
         WriteDelay delay = writeDelay.after(measured, System.nanoTime());
         writeDelay = delay;

@@ -1,7 +1,11 @@
 package io.paddock.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -14,6 +18,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import org.rocksdb.RocksDB;
 
 /** The rules of this module's architecture. */
 @AnalyzeClasses(packages = "io.paddock", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -69,6 +74,12 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.rocksdb..", "com.github.benmanes.caffeine..");
+
+    @ArchTest
+    static final ArchRule theStoreReadsNoTextThatRocksDbFormats = noClasses()
+            .should()
+            .callMethodWhere(target(owner(type(RocksDB.class))).and(target(nameMatching("get(Map)?Property"))))
+            .because("that text depends on the locale");
 
     @ArchTest
     static final ArchRule theStateMachineUsesNoLibraryOfTheServer = noClasses()

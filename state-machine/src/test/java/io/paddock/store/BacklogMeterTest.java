@@ -31,10 +31,21 @@ final class BacklogMeterTest {
             assertThat(flushing.fullMemtables()).isEqualTo(1);
             assertThat(flushed.fullMemtables()).isZero();
             assertThat(flushed.firstLevelFiles()).isEqualTo(1);
-            assertThat(flushed.firstLevelBytes())
-                    .isEqualTo(
-                            database.getColumnFamilyMetaData().levels().get(0).size());
+            assertThat(flushed.firstLevelBytes()).isEqualTo(database.getLongProperty("rocksdb.live-sst-files-size"));
         }
+    }
+
+    @Test
+    void aFailedMeasurementDelaysNobodyAndStopsNothing() {
+        RocksDB.loadLibrary();
+        RocksDB withoutProperties = new RocksDB(0) {
+            @Override
+            public long getLongProperty(String property) throws RocksDBException {
+                throw new RocksDBException("no property " + property);
+            }
+        };
+
+        assertThat(new BacklogMeter(withoutProperties).measure()).isEqualTo(RocksBacklog.NONE);
     }
 
     @Test
