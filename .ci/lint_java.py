@@ -30,7 +30,7 @@ JAVAC_OPTIONS = [
     "-Xdoclint:reference",
     "-XDcompilePolicy=simple", "--should-stop=ifError=FLOW",
     "-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode"
-    " -XepOpt:NullAway:OnlyNullMarked=true",
+    " -Xep:DefaultLocale -XepOpt:NullAway:OnlyNullMarked=true",
 ]
 # Error Prone uses the compiler's internals.
 JVM_OPTIONS = [

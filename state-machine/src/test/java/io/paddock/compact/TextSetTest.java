@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.NoSuchElementException;
 import java.util.Random;
 import java.util.Set;
@@ -113,7 +114,7 @@ class TextSetTest {
     void manyTextsHaveLittleOverhead() {
         TextSet set = new TextSet();
         for (int i = 0; i < 100_000; i++) {
-            set.add(String.format("member-%010d", i));
+            set.add(String.format(Locale.ROOT, "member-%010d", i));
         }
         assertThat(set.heapBytes()).isBetween(100_000L * 17, 100_000L * (17 + 25));
     }

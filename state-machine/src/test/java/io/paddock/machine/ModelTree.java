@@ -2,6 +2,7 @@ package io.paddock.machine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -195,7 +196,7 @@ final class ModelTree {
         refuseIf(!nodes.get(parent).acl.equals("open"), "NO_AUTH");
         String path = op.path();
         if (op.flags() == 2 || op.flags() == 3 || op.flags() == 6) {
-            path += String.format("%010d", nodes.get(parent).creates);
+            path += String.format(Locale.ROOT, "%010d", nodes.get(parent).creates);
         }
         refuseIf(isNoPath(path), "BAD_ARGUMENTS");
         refuseIf(nodes.containsKey(path), "NODE_EXISTS");

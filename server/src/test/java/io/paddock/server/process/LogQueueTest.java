@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.logging.log4j.Logger;
@@ -67,8 +68,9 @@ class LogQueueTest {
     @Test
     void aBurstIsWrittenCompletelyAndInOrder() throws IOException {
         freeze("%message");
-        List<String> burst =
-                IntStream.range(0, 15_000).mapToObj(i -> "%0100d".formatted(i)).toList();
+        List<String> burst = IntStream.range(0, 15_000)
+                .mapToObj(i -> String.format(Locale.ROOT, "%0100d", i))
+                .toList();
 
         burst.forEach(log::debug);
 

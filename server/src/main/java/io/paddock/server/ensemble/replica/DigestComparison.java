@@ -5,6 +5,7 @@ import io.paddock.raft.Quorum;
 import io.paddock.server.request.state.DigestHistory.Sample;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -33,7 +34,8 @@ final class DigestComparison {
         String digests() {
             StringBuilder text = new StringBuilder();
             samples.forEach((server, sample) -> text.append(text.isEmpty() ? "" : ", ")
-                    .append(String.format("server %d: term %d, digest %016x", server, sample.term(), sample.digest())));
+                    .append(String.format(
+                            Locale.ROOT, "server %d: term %d, digest %016x", server, sample.term(), sample.digest())));
             return text.toString();
         }
     }

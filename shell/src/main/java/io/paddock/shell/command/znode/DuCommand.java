@@ -12,6 +12,7 @@ import io.paddock.shell.tree.ZnodePaths;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException;
 
@@ -76,7 +77,7 @@ public final class DuCommand implements ShellCommand {
         }
 
         String text() {
-            return String.format("%10d %14d  %s", count, bytes, path);
+            return String.format(Locale.ROOT, "%10d %14d  %s", count, bytes, path);
         }
 
         Json json() {

@@ -13,6 +13,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +51,8 @@ final class VersionTest {
             LocalDateTime built =
                     LocalDateTime.ofInstant(Files.getLastModifiedTime(jar.get()).toInstant(), ZoneOffset.UTC);
             return version + ", built on "
-                    + DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").format(built) + " UTC";
+                    + DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm", Locale.ROOT)
+                            .format(built) + " UTC";
         }
     }
 }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
@@ -372,7 +373,7 @@ final class WebConsoleTest {
         List<Op> steps = new ArrayList<>();
         steps.add(Op.create("/many", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
         for (int i = 0; i < 900; i++) {
-            String name = String.format("/many/child-%03d", i);
+            String name = String.format(Locale.ROOT, "/many/child-%03d", i);
             steps.add(Op.create(name, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT));
         }
         zookeeper().multi(steps);

@@ -13,6 +13,7 @@ import io.paddock.cluster.wire.Requests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -87,7 +88,7 @@ final class LongWritesTest {
         try (RawClient client = RawClient.openSession(server.address(), TIMEOUT_MS)) {
             assertThat(client.call(Requests.sync(1, "/"), soon()).error()).isZero();
             for (int i = 0; i < CLIENTS; i++) {
-                assertThat(client.call(Requests.exists(i + 2, String.format("/long%010d", i)), soon())
+                assertThat(client.call(Requests.exists(i + 2, String.format(Locale.ROOT, "/long%010d", i)), soon())
                                 .error())
                         .isZero();
             }

@@ -18,6 +18,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -169,7 +170,7 @@ final class SelfContainedTest {
             succeed(List.of("rm", "-r", copy.toString(), directory + "/data"));
         }
 
-        System.out.printf("The first start takes %d ms, the second %d ms.%n", bestMs[0], bestMs[1]);
+        System.out.printf(Locale.ROOT, "The first start takes %d ms, the second %d ms.%n", bestMs[0], bestMs[1]);
         assertThat(bestMs[0]).isLessThanOrEqualTo(bestMs[1] + bestMs[1] / 5);
     }
 

@@ -6,6 +6,7 @@ import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
@@ -136,7 +137,8 @@ final class NaivePast {
         if (!above.isEmpty() && (parent == null || parent.owner() == session)) {
             return;
         }
-        String path = write.path() + ((write.flags() & SEQUENTIAL) == 0 ? "" : "%010d".formatted(parent.creates()));
+        String path = write.path()
+                + ((write.flags() & SEQUENTIAL) == 0 ? "" : String.format(Locale.ROOT, "%010d", parent.creates()));
         if (tree.putIfAbsent(path, new Node(write.data(), zxid, zxid, 0, 0, write.owner(session), write.acl(), 0))
                 == null) {
             tree.computeIfPresent(above, (key, old) -> old.withChild());

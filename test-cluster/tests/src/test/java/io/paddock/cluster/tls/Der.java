@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Locale;
 
 /** Encodes the ASN.1 values of certificates, revocation lists and OCSP responses. */
 final class Der {
@@ -61,8 +62,9 @@ final class Der {
     }
 
     private static byte[] time(int tag, String pattern, Instant time) {
-        String digits =
-                DateTimeFormatter.ofPattern(pattern).withZone(ZoneOffset.UTC).format(time);
+        String digits = DateTimeFormatter.ofPattern(pattern, Locale.ROOT)
+                .withZone(ZoneOffset.UTC)
+                .format(time);
         return der(tag, digits.getBytes(StandardCharsets.US_ASCII));
     }
 

@@ -9,6 +9,7 @@ import io.paddock.cluster.bench.measure.Figures;
 import io.paddock.cluster.bench.measure.Metric;
 import io.paddock.cluster.bench.servers.OwnServers;
 import java.time.Duration;
+import java.util.Locale;
 
 /**
  * Kills the leader while clients of all servers write with one request in flight, and restarts it for the next round.
@@ -54,7 +55,13 @@ final class Failover {
                     "requests and connections lost",
                     servers.name(),
                     figures.value(Metric.ERRORS).orElse(0));
-            plan.progress().printf("%s: leader %d killed, %.0f ms without writes%n", servers.name(), leader + 1, gap);
+            plan.progress()
+                    .printf(
+                            Locale.ROOT,
+                            "%s: leader %d killed, %.0f ms without writes%n",
+                            servers.name(),
+                            leader + 1,
+                            gap);
         } finally {
             servers.startAgain(leader);
             servers.awaitServing();

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -81,7 +82,13 @@ final class Reconnection {
             long end = move(Handshake.forSession(client.session(), TIMEOUT_MS, written.zxid()), others);
             double ms = (end - begin) / NANOS_PER_MS;
             facts.add("killed " + role + ": until another server serves its client, ms", servers.name(), ms);
-            plan.progress().printf("%s: killed %s, its client is served after %.1f ms%n", servers.name(), role, ms);
+            plan.progress()
+                    .printf(
+                            Locale.ROOT,
+                            "%s: killed %s, its client is served after %.1f ms%n",
+                            servers.name(),
+                            role,
+                            ms);
         } finally {
             servers.startAgain(victim);
             servers.awaitServing();

@@ -2,6 +2,7 @@ package io.paddock.cluster.bench.special;
 
 import io.paddock.cluster.bench.measure.Facts;
 import io.paddock.cluster.bench.servers.OwnServers;
+import java.util.Locale;
 
 /** Measures how long an empty server takes to start. Owned by one thread. */
 final class StartUp {
@@ -23,7 +24,7 @@ final class StartUp {
                     facts.add("from the start of the process to serving, ms", server.name(), ofProcess);
                     facts.add("the same with the script that starts it, if there is one, ms", server.name(), (double)
                             watch.sinceBegin().toMillis());
-                    plan.progress().printf("%s: serves after %.0f ms%n", server.name(), ofProcess);
+                    plan.progress().printf(Locale.ROOT, "%s: serves after %.0f ms%n", server.name(), ofProcess);
                 }
             }
         }

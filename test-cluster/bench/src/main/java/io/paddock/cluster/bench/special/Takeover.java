@@ -11,6 +11,7 @@ import io.paddock.cluster.bench.servers.ZooKeeperServers;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.LongSummaryStatistics;
 import java.util.stream.IntStream;
 
@@ -93,7 +94,8 @@ final class Takeover {
         facts.add("from the exit of the last ZooKeeper until a session writes, ms", side, firstMs);
         facts.add("the same until every session has written, ms", side, waitNanos.getMax() / NANOS_PER_MS);
         facts.add("longest span of a session without a write answered, ms", side, gapNanos / NANOS_PER_MS);
-        plan.progress().printf("%s: a session writes %.0f ms after the exit of ZooKeeper%n", side, firstMs);
+        plan.progress()
+                .printf(Locale.ROOT, "%s: a session writes %.0f ms after the exit of ZooKeeper%n", side, firstMs);
     }
 
     /** If the servers stopped one by one, Paddock could begin before the last one is gone, and would look faster. */

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** Runs the shell of an installation. */
 record TimedShell(Path home, PrintStream progress) {
@@ -33,7 +34,7 @@ record TimedShell(Path home, PrintStream progress) {
             throw new BenchFailure(String.join(" ", words) + " exited with " + shell.exitValue() + ": " + remarks);
         }
         double seconds = (System.nanoTime() - begin) / 1e9;
-        progress.printf("%s: %.1f s%n", String.join(" ", words), seconds);
+        progress.printf(Locale.ROOT, "%s: %.1f s%n", String.join(" ", words), seconds);
         return seconds;
     }
 }
