@@ -19,6 +19,9 @@ final class ContainerPlanner {
     private static final Path LOGS = Path.of("/logs");
     private static final Pattern USER = Pattern.compile("(0|[1-9][0-9]{0,9})(?::([0-9]{1,10}))?");
 
+    /** The entry point passes the plan in a variable, which Linux limits to 128 KB. */
+    private static final int START_PLAN_LENGTH_MAX = 30_000;
+
     private final Environment environment;
     private final Host host;
     private final ImageVariables variables;
@@ -118,7 +121,9 @@ final class ContainerPlanner {
                         .set("DATA_DIR", dataDir)
                         .toString()
                 : "";
-        return new ContainerPlan(warnings, forStartScripts(), userIds, owned, directories, files, step, config, start);
+        // Without a plan, the start script asks the launcher itself.
+        String passed = start.length() > START_PLAN_LENGTH_MAX ? "" : start;
+        return new ContainerPlan(warnings, forStartScripts(), userIds, owned, directories, files, step, config, passed);
     }
 
     /** The user will have root's access to the directories that it gets. */

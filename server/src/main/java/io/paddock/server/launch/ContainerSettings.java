@@ -2,6 +2,7 @@ package io.paddock.server.launch;
 
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
+import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.SettingTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
 /** Translates the images' variables into the lines of {@code zoo.cfg}. Not thread-safe. */
 final class ContainerSettings {
     private static final String EXTRA = "ZOO_CFG_EXTRA";
+    private static final String COUNT = "SERVER_COUNT";
     private static final String ADDRESS = "[^=,]+:[0-9]+:[0-9]+(?::observer|:participant)?";
     private static final Pattern BITNAMI_SERVER = Pattern.compile("(" + ADDRESS + ")(?:::([0-9]{1,9}))?");
 
@@ -133,6 +135,10 @@ final class ContainerSettings {
     }
 
     private void putServers() throws ConfigException {
+        if (usesServerCount(environment)) {
+            putDebeziumServers();
+            return;
+        }
         if (environment.has("ZOO_SERVERS") && environment.has("ZOOKEEPER_SERVERS")) {
             if (environment.items("ZOOKEEPER_SERVERS", ",;").size() > 1) {
                 throw new ConfigException("ZOO_SERVERS and ZOOKEEPER_SERVERS are both set: remove one of them.");
@@ -151,6 +157,34 @@ final class ContainerSettings {
             putBitnamiServers(servers);
         } else {
             putConfluentServers();
+        }
+    }
+
+    /** Debezium's variables have common names, so they count only if no other variable lists the servers. */
+    static boolean usesServerCount(Environment environment) throws ConfigException {
+        return environment.has(COUNT)
+                && !environment.has("ZOO_SERVERS", "ZOOKEEPER_SERVERS")
+                && extras(environment)
+                        .lines()
+                        .noneMatch(line -> line.matches("(?i).*\\b(server\\.[0-9]|dynamicConfigFile).*"));
+    }
+
+    private void putDebeziumServers() throws ConfigException {
+        String text = environment.get(COUNT).strip();
+        if (!text.matches("[1-9][0-9]{0,2}") || Integer.parseInt(text) > EnsembleMember.ID_MAX) {
+            throw new ConfigException(
+                    COUNT + " is '" + text + "': expected the number of servers." + LaunchReview.IGNORE);
+        }
+        int count = Integer.parseInt(text);
+        if (count == 1) {
+            return;
+        }
+        for (int id = 1; id <= count; id++) {
+            put(COUNT, "server." + id, "zookeeper-" + id + ":2888:3888");
+        }
+        // A server's own name may be that of a service in front of it.
+        if (line("quorumListenOnAllIPs").isEmpty()) {
+            put("", "quorumListenOnAllIPs", "true");
         }
     }
 

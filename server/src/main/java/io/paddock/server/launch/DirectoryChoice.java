@@ -129,8 +129,9 @@ final class DirectoryChoice {
         if (data.equals(BITNAMI)) {
             return data;
         }
-        List<Path> separate =
-                data.equals(CONFLUENT) ? List.of(CONFLUENT_LOG) : List.of(OFFICIAL_LOG, data.resolveSibling("datalog"));
+        List<Path> separate = data.equals(CONFLUENT)
+                ? List.of(CONFLUENT_LOG)
+                : List.of(OFFICIAL_LOG, data.resolveSibling("datalog"), data.resolveSibling("txns"));
         List<Path> all = Stream.concat(separate.stream(), Stream.of(data)).toList();
         for (Path directory : all) {
             if (host.exists(directory.resolve(DataDirectory.RAFT))) {

@@ -14,8 +14,8 @@ record ServerIdChoice(Environment environment, List<String> warnings) {
 
     int stored(Host host, Path dataDir) throws ConfigException {
         int id = ConfigLookup.myid(host, dataDir).orElseThrow();
-        for (String name : VARIABLES) {
-            if (environment.has(name) && !value(name).equals(Integer.toString(id))) {
+        for (String name : givenVariables()) {
+            if (!value(name).equals(Integer.toString(id))) {
                 warnings.add("this is server " + id + ", not " + value(name) + ", because " + dataDir
                         + "/myid takes precedence over the variable.");
             }
@@ -25,7 +25,7 @@ record ServerIdChoice(Environment environment, List<String> warnings) {
 
     /** A wrong id must not reach the file, where it would override the corrected variable. */
     int ofVariables(ConfigLookup config) throws ConfigException {
-        List<String> names = VARIABLES.stream().filter(environment::has).toList();
+        List<String> names = givenVariables();
         if (names.isEmpty() && config.hasPeers() && environment.has("ZOOKEEPER_SERVERS")) {
             throw new ConfigException(
                     "ZOOKEEPER_SERVERS needs ZOOKEEPER_SERVER_ID, the position of this server in that list.");
@@ -60,6 +60,13 @@ record ServerIdChoice(Environment environment, List<String> warnings) {
                     + " to one of them.");
         }
         return Integer.parseInt(text);
+    }
+
+    private List<String> givenVariables() throws ConfigException {
+        List<String> names = VARIABLES.stream().filter(environment::has).toList();
+        return names.isEmpty() && environment.has("SERVER_ID") && ContainerSettings.usesServerCount(environment)
+                ? List.of("SERVER_ID")
+                : names;
     }
 
     private String value(String name) {

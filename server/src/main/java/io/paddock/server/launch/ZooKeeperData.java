@@ -48,7 +48,8 @@ record ZooKeeperData(Host host, Path dataDir, Path dataLogDir) {
         // A snapshot alone can be arbitrarily old.
         if (!hasLog(host, dataLogDir)) {
             throw new ConfigException(dataDir + " holds snapshots of ZooKeeper, but " + dataLogDir
-                    + " lacks its transaction log, which has the newest writes. Mount that volume too, or run the"
+                    + " lacks its transaction log, which has the newest writes. Mount that volume too: at /datalog, or at"
+                    + " /zookeeper/txns for Debezium's image. ZOO_DATA_LOG_DIR names any other directory. Or run the"
                     + " container once with the command 'import' to use the snapshots alone.");
         }
         return imports ? ContainerPlan.Step.IMPORT : migration;

@@ -35,6 +35,9 @@ final class ContainerPlannerTest {
             ZOO_SERVERS=a:2181,b:2181 | ZOO_SERVERS contains 'a:2181'
             ZOOKEEPER_SERVERS=a:1:2;b:1:2 | ZOOKEEPER_SERVERS needs ZOOKEEPER_SERVER_ID
             ZOOKEEPER_SERVER_ID=1 ZOOKEEPER_SERVERS=a:1:2,b:1:2 | with semicolons in between
+            SERVER_ID=4 SERVER_COUNT=3 | the server's id is 4, but the servers are 1 2 3
+            SERVER_ID=2 SERVER_COUNT=three | SERVER_COUNT is 'three'
+            /zookeeper/data@bind /zookeeper/data/version-2/snapshot.1 | /zookeeper/txns for Debezium's image. ZOO_DATA_LOG_DIR
             ZOO_PORT_NUMBER=1 ZOOKEEPER_CLIENT_PORT=2 | give clientPort different values
             """)
     void aVariableThatCannotTakeEffectStopsTheStartWithItsName(String variables, String message) {
@@ -81,6 +84,10 @@ final class ContainerPlannerTest {
             ZOO_STANDALONE_ENABLED=false ZOO_MY_ID=3 | server.3=localhost:2888:3888 clientPort=2181
             ZOO_STANDALONE_ENABLED=false ZOO_CFG_EXTRA=dynamicConfigFile=/members | clientPort=2181
             ZOO_SERVERS=a:1:2,b:1:2::7 ZOO_PORT_NUMBER=9 | server.1=a:1:2;9 server.7=b:1:2;9 clientPort=9
+            SERVER_ID=2 SERVER_COUNT=2 | server.1=zookeeper-1:2888:3888 server.2=zookeeper-2:2888:3888 clientPort=2181
+            SERVER_ID=1 SERVER_COUNT=1 | clientPort=2181
+            SERVER_ID=7 SERVER_COUNT=3 ZOO_SERVERS=server.1=a:1:2;3 | server.1=a:1:2;3
+            SERVER_ID=7 SERVER_COUNT=3 ZOO_CFG_EXTRA=server.1=a:1:2;3 | server.1=a:1:2;3
             ZOOKEEPER_SERVERS=server.1=a:1:2;3 ZOOKEEPER_CLIENT_PORT=tcp://10.0.0.1:2181 | server.1=a:1:2;3
             """)
     void theVariablesGiveThePortsOfTheirImage(String variables, String lines) throws Exception {
@@ -91,6 +98,24 @@ final class ContainerPlannerTest {
                         .lines()
                         .filter(line -> line.matches("(server|group|weight)\\..*|.*Port=.*")))
                 .containsExactlyInAnyOrder(lines.split(" ", -1));
+    }
+
+    @Test
+    void debeziumsVariablesGiveTheId() throws Exception {
+        ContainerPlan plan = host.with("SERVER_ID=2 SERVER_COUNT=3").containerPlan();
+
+        assertThat(file(plan, "/data/myid").text()).isEqualTo("2\n");
+        assertThat(plan.warnings()).isEmpty();
+    }
+
+    @Test
+    void aPlanFitsIntoAVariableHoweverLongTheClassPathIs() throws Exception {
+        for (int i = 0; i < 1400; i++) {
+            host.file("/jars/" + "long".repeat(25) + i + ".jar", "");
+        }
+
+        assertThat(host.with("CLASSPATH=/jars/*").containerPlan().assignments().toString())
+                .hasSizeLessThan(128 << 10);
     }
 
     @ParameterizedTest
@@ -104,6 +129,7 @@ final class ContainerPlannerTest {
                 "ZOO_CFG_ENFORCE_AUTH_ENABLED=true | tickTime=2000",
                 "ZOOKEEPER_SSL_CLIENT_AUTH=need | ssl.clientAuth=want",
                 "ZOOKEEPER_SKIP_ACL=no | skipACL=yes",
+                "SERVER_COUNT=3 SERVER_ID=2 | tickTime=2000",
                 "ZOO_SERVERS=a:1:2,b:1:2 | server.1=localhost:2888:3888"
             })
     void aMountedFileCannotLeaveAServerOpenOrAlone(String variables, String lines) {

@@ -31,6 +31,8 @@ final class DirectoryChoiceTest {
             /var/lib/zookeeper@bind /var/lib/zookeeper/version-2/log.1 | /var/lib/zookeeper | /var/lib/zookeeper
             /opt/zookeeper-3.4.6/data@bind | /opt/zookeeper-3.4.6/data | /opt/zookeeper-3.4.6/data
             /zookeeper/data@bind /zookeeper/datalog@bind | /zookeeper/data | /zookeeper/datalog
+            /zookeeper/data@bind /zookeeper/txns@bind | /zookeeper/data | /zookeeper/txns
+            /zookeeper/data@bind /zookeeper/txns@bind /zookeeper/txns/version-2/log.1 | /zookeeper/data | /zookeeper/txns
             /tmp/zookeeper@named | /tmp/zookeeper | /tmp/zookeeper
             /my\\040zk/zk-data@bind | /my zk/zk-data | /my zk/zk-data
             /state@bind ZOO_CFG_EXTRA=dataDir=/state/a~dataLogDir=/state/b | /state/a | /state/b
