@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -35,6 +36,9 @@ public final class ProcessFourLetterCommands implements FourLetterAnswers {
 
     private final Set<FourLetterCommand> allowed;
     private final Supplier<Map<String, String>> environment;
+
+    /** The log names each command once, because probes repeat theirs. */
+    private final Set<FourLetterCommand> rejected = ConcurrentHashMap.newKeySet();
 
     /** {@code gtmk} returns the value that {@code stmk} set. It has no effect. */
     private final AtomicLong traceMask = new AtomicLong(TRACE_MASK);
@@ -107,6 +111,11 @@ public final class ProcessFourLetterCommands implements FourLetterAnswers {
      */
     public String answer(FourLetterCommand word, long argument) {
         if (!isAllowed(word)) {
+            if (word != FourLetterCommand.TELNET_CLOSE && rejected.add(word)) {
+                LOG.info(
+                        "rejected the four-letter command {}: to allow it, add it to 4lw.commands.whitelist",
+                        word.text());
+            }
             return word.text() + NOT_ALLOWED;
         }
         return switch (word) {

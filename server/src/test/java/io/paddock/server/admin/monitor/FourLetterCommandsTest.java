@@ -6,6 +6,7 @@ import io.paddock.server.config.ConfigException;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
+import io.paddock.server.process.LogRecorder;
 import io.paddock.server.request.wire.FourLetterCommand;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -158,6 +160,24 @@ class FourLetterCommandsTest {
                 .isEqualTo("ruok is not executed because it is not in the whitelist.\n");
         assertThat(answer(FourLetterCommand.TELNET_CLOSE))
                 .isEqualTo("telnet close is not executed because it is not in the whitelist.\n");
+    }
+
+    @Test
+    void theLogNamesTheWhitelistAtTheFirstRejectionOfEachCommand() throws ConfigException {
+        ProcessFourLetterCommands words =
+                new ProcessFourLetterCommands(new ObservedServer("dataDir=/d\nclientPort=1").config(), Map::of);
+
+        try (LogRecorder log = LogRecorder.of(ProcessFourLetterCommands.class)) {
+            for (FourLetterCommand word : List.of(
+                    FourLetterCommand.RUOK, FourLetterCommand.SRVR, FourLetterCommand.RUOK, FourLetterCommand.STAT)) {
+                words.answer(word, 0);
+            }
+
+            assertThat(log.texts())
+                    .containsExactly(
+                            "rejected the four-letter command ruok: to allow it, add it to 4lw.commands.whitelist",
+                            "rejected the four-letter command stat: to allow it, add it to 4lw.commands.whitelist");
+        }
     }
 
     @ParameterizedTest
