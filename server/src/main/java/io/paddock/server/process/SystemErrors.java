@@ -47,6 +47,16 @@ public final class SystemErrors {
         THREADS(
                 "unable to create native thread",
                 "Raise the limit on processes and threads of %s (ulimit -u, TasksMax=)"),
+        OLD_LIBRARY(
+                "not found (required by",
+                "This machine's libraries are too old: Paddock needs glibc 2.17, and the libstdc++ of GCC 6"
+                        + " (GLIBCXX_3.4.22). Use a newer system or the container image, or name the directory of a newer"
+                        + " libstdc++ in LD_LIBRARY_PATH"),
+        MISSING_LIBRARY("cannot open shared object file", "Install the package of that library"),
+        MISSING_LIBRARY_WITH_MUSL("Error loading shared library", "Install the package of that library"),
+        NO_EXEC(
+                "failed to map segment from shared object",
+                "Its file system may be mounted with noexec: name another directory in the variable ROCKSDB_SHAREDLIB_DIR"),
         FILE_IN_THE_WAY("Not a directory", "A file has the name of a directory that the server needs: move it away"),
         PERMISSION("Permission denied", "");
 

@@ -78,6 +78,21 @@ class SystemErrorsTest {
     }
 
     @Test
+    void aLibraryThatDoesNotLoadComesWithItsRemedy() {
+        assertThat(
+                        SystemErrors.explain(
+                                new UnsatisfiedLinkError(
+                                        "/tmp/a.so: /lib64/libstdc++.so.6: version `GLIBCXX_3.4.22' not found (required by /tmp/a.so)")))
+                .contains("libraries are too old");
+        assertThat(SystemErrors.explain(new UnsatisfiedLinkError(
+                        "/tmp/a.so: libstdc++.so.6: cannot open shared object file: No such file or directory")))
+                .contains("Install the package");
+        assertThat(SystemErrors.explain(
+                        new UnsatisfiedLinkError("/tmp/a.so: failed to map segment from shared object")))
+                .contains("noexec");
+    }
+
+    @Test
     void otherErrorsStayUnchanged() {
         assertThat(SystemErrors.explain(new IOException("the log is missing"))).isEqualTo("the log is missing");
         assertThat(SystemErrors.explain(new IllegalStateException())).isEqualTo("IllegalStateException");
