@@ -58,5 +58,5 @@ start_training() {
 await_end_of_training() {
   local deadline=$((SECONDS + 3))
   [ -r /proc/self/cmdline ] || return 0
-  while [ "$SECONDS" -lt "$deadline" ] && grep -q -s -x -z -F -- "--next-to=$1" /proc/[0-9]*/cmdline; do sleep 0.05; done
+  while [ "$SECONDS" -lt "$deadline" ] && [ -n "$(processes_with_prefix "--next-to=$1\$")" ]; do sleep 0.05; done
 }

@@ -123,6 +123,14 @@ find_own_java() {
   fi
 }
 
+# Fails unless this machine can load the bundled Java. This option starts no JVM.
+require_fitting_runtime() {
+  local output
+  output=$(JDK_JAVA_OPTIONS='' "$JAVA" -fullversion 2>&1) || fail "${output##*$'\n'}." \
+    "The bundled Java needs the CPU in the package's name, glibc 2.17 or newer, and a file system without noexec." \
+    "On other machines, such as Alpine, use the archive without Java."
+}
+
 # Sets JAVA and JAVA_RELEASE, the first number of its version, and a locale in which Java finds all files.
 find_java() {
   local variable=JAVA_HOME
@@ -130,6 +138,7 @@ find_java() {
   if find_own_java; then
     variable=PADDOCK_JAVA_HOME
     [ -x "$JAVA" ] || fail "Cannot run $JAVA: set PADDOCK_JAVA_HOME to the directory of a Java $PADDOCK_JAVA_MIN or newer."
+    [ -n "${PADDOCK_JAVA_HOME:-}" ] || require_fitting_runtime
   elif [ -n "${JAVA_HOME:-}" ]; then
     JAVA=$JAVA_HOME/bin/java
     [ -x "$JAVA" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no bin/java in it."
@@ -159,25 +168,30 @@ command_line() {
   if [ -r /proc/self/cmdline ]; then tr '\0' ' ' 2>/dev/null <"/proc/$1/cmdline"; else ps -ww -o command= -p "$1"; fi || true
 }
 
+# Prints the processes with an argument that begins with the pattern $1. BusyBox's grep stops at the zero byte after an
+# argument, so this reads lines. head prints the name of each file before its content.
+processes_with_prefix() {
+  head -c 9999999 /dev/null /proc/[0-9]*/cmdline 2>/dev/null | LC_ALL=C tr '\0' '\n' |
+    LC_ALL=C sed -n -e '/^==> /h' -e "/^$1/{g;s/[^0-9]//gp;}" || true
+}
+
 # Prints the processes with an option that names the directory $2, between the prefix $1 and the suffix $3. A process in a
 # container sees other directories by the same names.
 processes_with() {
-  local file pid word
+  local pid word
   if [ ! -r /proc/self/cmdline ]; then
     # shellcheck disable=SC2009 # pgrep would read the path as a pattern.
     ps -axww -o pid= -o command= | { grep -F -- " $1$2${3:-} " || true; } | sed -n '/grep -F/!s/^ *\([0-9]*\).*/\1/p'
     return
   fi
-  # shellcheck disable=SC2013 # These file names have no spaces.
-  for file in $(grep -l -s -F -- "$1" /proc/[0-9]*/cmdline); do
-    pid=${file//[!0-9]/}
+  for pid in $(processes_with_prefix "$1"); do
     while IFS= read -r -d '' word; do
       case $word in "$1"*) ;; *) continue ;; esac
       word=${word#*=}
       word=${word%"${3:-}"}
       if [ -e "/proc/$pid/root/" ]; then word=/proc/$pid/root$word; fi
       if [ "$word" -ef "$2" ]; then printf '%s\n' "$pid"; fi
-    done 2>/dev/null <"$file" || true
+    done 2>/dev/null <"/proc/$pid/cmdline" || true
   done
 }
 

@@ -3,6 +3,7 @@
 # It looks in ZOOCFGDIR and then next to CONFIG, which may be empty, and runs each file once. It sets:
 #   PADDOCK_FILES_READ     these files, one on each line
 #   PADDOCK_FILE_JAVA      the JAVA of these files
+#   PADDOCK_FILE_HAS_HOME  whether one of these files sets JAVA_HOME
 #   PADDOCK_FILE_FAULT     why one of them could not be run
 #   PADDOCK_IGNORED_JAVA   the JAVA_HOME of these files, if it is too old and another Java replaces it
 # shellcheck shell=bash
@@ -84,6 +85,7 @@ for paddock_place in '' "$paddock_folder"; do
     paddock_options=("${SERVER_JVMFLAGS:-}" "${JVMFLAGS:-}" "${paddock_sets_java_opts:+${JAVA_OPTS:-}}")
     # A unit may have set the same value from the same file.
     if grep -q -E '^[[:space:]]*(export +)?JAVA_OPTS=' "$paddock_file"; then paddock_sets_java_opts=yes; fi
+    if grep -q -E '^[[:space:]]*(export +)?JAVA_HOME=' "$paddock_file"; then PADDOCK_FILE_HAS_HOME=yes; fi
     set +eu
     # shellcheck disable=SC1090
     if grep -q $'\r' "$paddock_file"; then eval "$(tr -d '\r' <"$paddock_file")"; else . "$paddock_file"; fi
@@ -111,7 +113,11 @@ if [ -n "$paddock_sets_java_opts" ] || [ "${JAVA_OPTS:-}" != "$paddock_java_opts
 fi
 # shellcheck disable=SC2034 # The launcher names it unless it is the Java in use.
 if [ "${JAVA:-}" != "$paddock_java" ]; then PADDOCK_FILE_JAVA=$(type -P "${JAVA:-}" || printf '%s\n' "${JAVA:-}"); fi
-if [ "${JAVA_HOME:-}" != "$paddock_java_home" ]; then replace_old_java "$paddock_java_home"; fi
+if [ "${JAVA_HOME:-}" != "$paddock_java_home" ]; then
+  # shellcheck disable=SC2034 # The server warns if it runs on another Java.
+  PADDOCK_FILE_HAS_HOME=yes
+  replace_old_java "$paddock_java_home"
+fi
 # With Kafka's or Debian's script, the settings in these variables hold although a file replaces them.
 for paddock_index in "${!paddock_kept_names[@]}"; do
   paddock_name=${paddock_kept_names[paddock_index]}

@@ -2,6 +2,9 @@
 # shellcheck shell=bash
 . "${BASH_SOURCE[0]%/*}/paddock-options.sh"
 
+# Paddock's messages are English, and it recognizes the system's errors by their English texts.
+export LANGUAGE=C
+
 # Fails if an environment file could not run.
 check_environment() {
   if [ -n "${PADDOCK_FILE_FAULT:-}" ]; then
@@ -18,7 +21,8 @@ launcher() (
   export_server_variables
   # Java reads these by itself, but they are for the server. Unless they are exported, Java does not see them.
   for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
-    export "PADDOCK_LAUNCH_$name=${!name:+$(printenv "$name")}"
+    export "PADDOCK_LAUNCH_$name="
+    if [ -n "${!name:-}" ] && [[ $'\n'$(compgen -e)$'\n' == *$'\n'$name$'\n'* ]]; then export "PADDOCK_LAUNCH_$name=${!name}"; fi
     unset "$name"
   done
   # The launcher names the JAVA of an environment file, unless that is the one in use.
@@ -48,6 +52,7 @@ reviewed_command() {
 
 # Like server_command, for a caller that has evaluated the launcher's plan. It adds the paths of this installation.
 planned_command() {
+  local origin=inherited
   cache_options "$(server_archive)" "$(server_class_path)" "${JVM_TAKES_AOT_CACHE:-}"
   SERVER_COMMAND=("$JAVA" ${JVM_DEFAULTS[@]+"${JVM_DEFAULTS[@]}"} "${CACHE_OPTIONS[@]}")
   if [ -d "$(library_directory)" ]; then SERVER_COMMAND+=("-Djava.library.path=$(library_directory)"); fi
@@ -63,7 +68,25 @@ planned_command() {
   SERVER_COMMAND+=("-Dpaddock.launcher.shell=$(command_name shell shell.sh)")
   SERVER_COMMAND+=("-Dpaddock.launcher.import=$(command_name import import-zookeeper.sh)")
   SERVER_COMMAND+=("-Dpaddock.launcher.migrate=$(command_name migrate migrate.sh)")
-  SERVER_COMMAND+=(${JVM_REPORTS[@]+"${JVM_REPORTS[@]}"} -cp "$(server_class_path)${EXTRA_CLASS_PATH:-}")
+  if [ -n "${JAVA_HOME:-}" ] && [ -z "${PADDOCK_JAVA_HOME:-}" ] && [ ! "$JAVA_HOME/bin/java" -ef "$JAVA" ]; then
+    if [ -n "${PADDOCK_FILE_HAS_HOME:-}" ]; then origin=configured; fi
+    SERVER_COMMAND+=("-Dpaddock.launcher.${origin}JavaHome=$JAVA_HOME")
+  fi
+  class_path_options "$(server_class_path)${EXTRA_CLASS_PATH:-}"
+  SERVER_COMMAND+=(${JVM_REPORTS[@]+"${JVM_REPORTS[@]}"} "${CLASS_PATH_OPTIONS[@]}")
+}
+
+# Sets CLASS_PATH_OPTIONS, an array, for the class path $1. Linux limits an argument to 128 KB, so Java reads a longer one
+# through descriptor 6, whose content is CLASS_PATH_TEXT.
+class_path_options() {
+  CLASS_PATH_OPTIONS=(-cp "$1")
+  CLASS_PATH_TEXT=
+  # A character may have several bytes.
+  [ "${#1}" -gt 30000 ] && [ "$(printf '%s' "$1" | wc -c)" -ge 131072 ] || return 0
+  # shellcheck disable=SC2001 # Bash takes quadratic time for that.
+  CLASS_PATH_TEXT="-cp \"$(sed 's/[\\"]/\\&/g' <<<"$1")\""
+  exec 6<<<"$CLASS_PATH_TEXT"
+  CLASS_PATH_OPTIONS=(@/dev/fd/6)
 }
 
 # Runs a short program of the server's jar, which sees the same settings as the server. The array TOOL_OPTIONS adds options.
@@ -75,13 +98,14 @@ run_tool() {
   split_properties "${JAVA_TOOL_OPTIONS:-}" "${JDK_JAVA_OPTIONS:-}" "${SERVER_JVMFLAGS:-}" "${JVMFLAGS:-}"
   allow_native_access
   cache_options "$(server_archive)" "$(server_class_path)"
+  class_path_options "$(server_class_path)$extra"
   GIVEN_OPTIONS+=(${ACCESS_OPTIONS[@]+"${ACCESS_OPTIONS[@]}"} "${CACHE_OPTIONS[@]}")
   # Java reads these variables by itself. They may name another collector, or print into the output.
   # The tool gets them under other names, to find the settings in argument files.
   PADDOCK_LAUNCH_JAVA_TOOL_OPTIONS=${JAVA_TOOL_OPTIONS:-} PADDOCK_LAUNCH_JDK_JAVA_OPTIONS=${JDK_JAVA_OPTIONS:-} \
     SERVER_JVMFLAGS=${SERVER_JVMFLAGS:-} JVMFLAGS=${JVMFLAGS:-} \
     env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS "$JAVA" -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${GIVEN_OPTIONS[@]+"${GIVEN_OPTIONS[@]}"} \
-    ${TOOL_OPTIONS[@]+"${TOOL_OPTIONS[@]}"} -cp "$(server_class_path)$extra" "io.paddock.server.tool.$class" "$@"
+    ${TOOL_OPTIONS[@]+"${TOOL_OPTIONS[@]}"} "${CLASS_PATH_OPTIONS[@]}" "io.paddock.server.tool.$class" "$@"
 }
 
 # Prints the server's data directory, or fails with its status and the reason.

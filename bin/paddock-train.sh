@@ -147,7 +147,7 @@ train_now() {
   for part in "$@"; do
     needs_training "$part" || continue
     # Without the lock, two trainings only waste time.
-    if command -v flock >/dev/null; then lock -w 300 || true; fi
+    if command -v flock >/dev/null; then lock -w 300 2>/dev/null || true; fi
     [ -n "$work" ] || create_work_directory
     if needs_training "$part"; then train "$part"; fi
   done

@@ -176,7 +176,9 @@ print_command() {
   check_environment
   server_command "$PADDOCK_ROOT/conf/log4j2.properties" "$data_dir" "${ZOO_LOG_DIR:-$data_dir}"
   printf '%q ' "${SERVER_COMMAND[@]}" "${MAIN_CLASS:?}"
-  printf '%q\n' "$ZOOCFG"
+  printf '%q' "$ZOOCFG"
+  if [ -n "$CLASS_PATH_TEXT" ]; then printf ' 6<<<%q' "$CLASS_PATH_TEXT"; fi
+  echo
 }
 
 case ${2:-} in

@@ -152,6 +152,12 @@ public final class Main {
     }
 
     private void logLaunch() {
+        log.info(
+                "running on Java {} of {} in {}",
+                Runtime.version(),
+                System.getProperty("java.vendor"),
+                System.getProperty("java.home"));
+        Launcher.unusedJavaHome().ifPresent(log::info);
         Launcher.postponedOptions()
                 .ifPresent(options -> log.info(
                         "until the next restart, leaving the ports of these options to ZooKeeper: {}", options));

@@ -61,6 +61,16 @@ public final class Launcher {
         return property("needless");
     }
 
+    /** Returns a remark on a {@code JAVA_HOME} that the server has inherited, and that may be meant for other programs. */
+    public static Optional<String> unusedJavaHome() {
+        return property("inheritedJavaHome").map(Launcher::explainJavaHome);
+    }
+
+    private static String explainJavaHome(String home) {
+        return "ignoring JAVA_HOME, because Paddock has its own Java. To use the CAs and TLS rules of " + home
+                + ", name it in PADDOCK_JAVA_HOME";
+    }
+
     /** Returns the warnings of options and variables that have no effect with the launcher in use. */
     public static List<String> warnings() {
         List<String> warnings = new ArrayList<>();
@@ -72,6 +82,7 @@ public final class Launcher {
                 .ifPresent(names -> warnings.add(
                         "these have no effect with this launcher (docs/operate/zookeeper-scripts.md#variables): "
                                 + names));
+        property("configuredJavaHome").map(Launcher::explainJavaHome).ifPresent(warnings::add);
         return warnings;
     }
 

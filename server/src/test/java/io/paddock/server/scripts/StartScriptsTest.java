@@ -318,6 +318,33 @@ class StartScriptsTest {
     }
 
     @Test
+    void aClassPathMayBeLongerThanAnArgument() throws Exception {
+        Path many = Files.createDirectory(folder.resolve("\"many\\ jars\""));
+        for (int i = 0; i < 1400; i++) {
+            Files.createFile(many.resolve("long".repeat(25) + i + ".jar"));
+        }
+        Files.createFile(many.resolve("slf4j-simple.jar"));
+
+        Installation.Outcome shown = installation.call("export CLASSPATH='" + many
+                + "/*'; server_command log4j2.properties; \"${SERVER_COMMAND[@]}\" -XshowSettings:properties -version");
+
+        assertThat(shown.text().lines().map(String::strip).filter(line -> line.startsWith(many + "/")))
+                .hasSize(1400);
+    }
+
+    @Test
+    void aBundledJavaThatThisMachineCannotLoadIsNamedWithWhatItNeeds() throws Exception {
+        Path runtime = installation.script("start-server.sh").resolveSibling("../runtime/bin");
+        Path java = Files.writeString(Files.createDirectories(runtime).resolve("java"), "#!/lib/another-loader\n");
+        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        Installation.Outcome started = installation.run("start-server.sh", config.toString());
+
+        assertThat(started.status()).isEqualTo(1);
+        assertThat(started.text()).contains("glibc 2.17 or newer", "use the archive without Java");
+    }
+
+    @Test
     void anOldJavaIsNamedWithItsPath() throws Exception {
         Path java = Files.createDirectories(folder.resolve("jdk-11/bin")).resolve("java");
         Files.writeString(java, "#!/bin/sh\n");

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 
 /**
  * Speeds up server starts if {@code -Dcluster.archives} names a folder. The folder contains a class archive for each
- * kind of server, and RocksDB's native library. Without the unpacked library, every server unpacks its own copy.
+ * kind of server, and RocksDB's native library. Without the unpacked library, every server unpacks its own copy,
+ * which fails if temporary files are not executable. {@code -Dcluster.libraries} names the libraries of an installation.
  */
 final class ServerArchives {
     /** The environment of a process whose work serves all tests, so that CI does not charge the first one for it. */
@@ -28,8 +29,10 @@ final class ServerArchives {
             Optional.ofNullable(System.getProperty(PROPERTY)).map(Path::of);
     private static final Map<ServerKind, ClassArchive> ARCHIVES =
             FOLDER.map(ServerArchives::in).orElse(Map.of());
-    private static final List<String> LIBRARY =
-            FOLDER.map(ServerArchives::library).orElse(List.of());
+    private static final List<String> LIBRARY = Optional.ofNullable(System.getProperty("cluster.libraries"))
+            .map(installed -> List.of("-Djava.library.path=" + installed))
+            .or(() -> FOLDER.map(ServerArchives::library))
+            .orElse(List.of());
 
     private ServerArchives() {}
 

@@ -53,6 +53,9 @@ public final class ChangedServer {
                 throw new IllegalStateException("the planted bug " + bug.title() + " does not compile: " + messages);
             }
         }
-        return new ReleasedBuild(bug.title(), classes + File.pathSeparator + ServerKind.PADDOCK.classPath());
+        List<String> libraries = ServerKind.PADDOCK.quickStartOptions().stream()
+                .filter(option -> option.startsWith("-Djava.library.path="))
+                .toList();
+        return new ReleasedBuild(bug.title(), classes + File.pathSeparator + ServerKind.PADDOCK.classPath(), libraries);
     }
 }
