@@ -4,7 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
-    paths: ["**/pom.xml", "dist/notices/**", ".github/workflows/advisories.yml"]
+    paths: ["**/pom.xml", "dist/notices/**", "dist/src/self-contained/**", ".github/workflows/advisories.yml"]
   schedule:
     - cron: "43 3 * * *"
   workflow_dispatch:
@@ -35,3 +35,23 @@ jobs:
       - uses: google/osv-scanner-action/osv-scanner-action@v2.5.0
         with:
           scan-args: --lockfile=bundled.cdx.json
+
+  # OSV does not list Java. Its updates come four times a year, and contain its security fixes.
+  java:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: 25
+          check-latest: true
+      - name: Compare the bundled Java with the newest update
+        run: |
+          file=dist/src/self-contained/.java-version
+          newest=$(sed -n -E 's/^JAVA_VERSION="([0-9]+(\.[0-9]+){0,2}).*/\1/p' "$JAVA_HOME/release")
+          if [ "$newest" != "$(cat "$file")" ]; then
+            echo "::error file=$file::Java $newest is out. Put it into this file, and release."
+            exit 1
+          fi

@@ -42,7 +42,7 @@ jobs:
         id: runtime
         with:
           distribution: temurin
-          java-version: 25
+          java-version-file: dist/src/self-contained/.java-version
       # The last one is the default, which compiles.
       - uses: actions/setup-java@v4
         with:
