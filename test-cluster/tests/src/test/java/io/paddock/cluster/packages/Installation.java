@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +31,25 @@ public record Installation(Path home) {
         assertThat(result.status()).as(result.output()).isZero();
         assertThat(result.output()).doesNotContain("Warning:");
         return installation;
+    }
+
+    /** Returns the directory that {@code test-cluster/programs/machines.sh} fills. */
+    static Path partsOfOtherMachines() {
+        Path parts = Path.of("target", "machines").toAbsolutePath();
+        assertThat(parts.resolve("arm64"))
+                .as("run test-cluster/programs/machines.sh")
+                .isDirectory();
+        return parts;
+    }
+
+    /** Returns the commands of the README up to this text. */
+    List<String> readmeCommands(String end) throws IOException {
+        String readme = Files.readString(home.resolve("README.md"));
+        return Pattern.compile("(?m)^(?:    \\$ )?((bin/(shell|start-server)\\.sh|printf) .*)")
+                .matcher(readme.substring(0, readme.indexOf(end)))
+                .results()
+                .map(command -> command.group(1))
+                .toList();
     }
 
     /** Overwrites a third of each class cache, as a failing disk would, and returns their number. */

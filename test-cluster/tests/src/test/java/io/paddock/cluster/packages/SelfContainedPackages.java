@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,6 +33,24 @@ public final class SelfContainedPackages {
                 List.of(DIST.resolve("src/self-contained/build.sh").toString(), option);
         ChildCommand.Result result = ChildCommand.run(command, Duration.ofMinutes(30));
         assertThat(result.status()).as(result.output()).isZero();
+    }
+
+    /** Returns the JDK 25 that the build takes its runtime from. */
+    static Path jdk() throws IOException {
+        List<Path> candidates = new ArrayList<>();
+        Stream.of("PADDOCK_RUNTIME_JDK", "JAVA_HOME")
+                .flatMap(name -> Stream.ofNullable(System.getenv(name)))
+                .forEach(home -> candidates.add(Path.of(home)));
+        try (Stream<Path> installed = Files.list(Path.of("/usr/lib/jvm"))) {
+            installed.sorted().forEach(candidates::add);
+        }
+        for (Path home : candidates) {
+            Path release = home.resolve("release");
+            if (Files.exists(release) && Files.readString(release).contains("JAVA_VERSION=\"25")) {
+                return home;
+            }
+        }
+        throw new IllegalStateException("expected a JDK 25 among " + candidates);
     }
 
     /** Returns the only file with this ending. */

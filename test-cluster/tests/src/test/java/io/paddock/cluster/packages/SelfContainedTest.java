@@ -11,6 +11,8 @@ import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.tls.Certificates;
 import java.io.IOException;
 import java.lang.instrument.Instrumentation;
+import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,7 +29,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SelfContainedTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int UNPACKINGS = 5;
+    private static final Path MODULES = Path.of("../../dist/src/self-contained/modules.txt");
 
     /** Takes the installation, the working directory and the lines to run. */
     private static final String AS_NOBODY = """
@@ -77,6 +79,32 @@ final class SelfContainedTest {
         /** Shows that it runs. */
         public static void premain(String argument, Instrumentation instrumentation) {
             System.setProperty("agent", argument + instrumentation.isModifiableClass(String.class));
+        }
+    }
+
+    /** Runs on another Java, and prints each module with the providers of its services. */
+    public static final class Providers {
+        private Providers() {}
+
+        public static void main(String[] arguments) {
+            for (ModuleReference module : ModuleFinder.ofSystem().findAll()) {
+                module.descriptor().provides().stream()
+                        .flatMap(service -> service.providers().stream())
+                        .forEach(provider ->
+                                System.out.println(module.descriptor().name() + " " + provider));
+            }
+        }
+    }
+
+    /** Runs on another Java, and prints the names of the beans at a JMX address. */
+    public static final class JmxClient {
+        private JmxClient() {}
+
+        @SuppressWarnings("BanJNDI") // connects to the server that this test has started
+        public static void main(String[] arguments) throws IOException {
+            try (JMXConnector jmx = JMXConnectorFactory.connect(new JMXServiceURL(arguments[0]))) {
+                jmx.getMBeanServerConnection().queryNames(null, null).forEach(System.out::println);
+            }
         }
     }
 
@@ -118,12 +146,10 @@ final class SelfContainedTest {
 
     @Test
     void theFirstMinuteOfTheReadmeNeedsNoJavaAndNoWriteAccess() throws Exception {
-        String readme = Files.readString(home.resolve("README.md"));
-        List<String> commands = Pattern.compile("(?m)^(?:    \\$ )?(bin/(shell|start-server)\\.sh .*)")
-                .matcher(readme.substring(0, readme.indexOf("Keep configuration in a file")))
-                .results()
-                .map(command -> "\"$home\"/" + command.group(1))
-                .toList();
+        List<String> commands = new Installation(home)
+                .readmeCommands("Keep configuration in a file").stream()
+                        .map(command -> "\"$home\"/" + command)
+                        .toList();
         // The default ports may belong to a developer's server, or to the note that its migration has left in /var/tmp.
         // So this has a network and a /var/tmp of its own.
         String lines =
@@ -240,7 +266,6 @@ final class SelfContainedTest {
     }
 
     @Test
-    @SuppressWarnings("BanJNDI") // connects to the server that this test has started
     void theRuntimeHasJmxAgentsThreadDumpsAndTheFlightRecorder() throws Exception {
         int jmxPort = FreePorts.next();
         writeAgent(directory.resolve("agent.jar"));
@@ -255,11 +280,63 @@ final class SelfContainedTest {
                 """);
 
         assertThat(output).contains("server-runtime.jsa\n", "agent=runs-true", "Started recording", "Full thread dump");
-        try (JMXConnector jmx = JMXConnectorFactory.connect(
-                new JMXServiceURL("service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi"))) {
-            assertThat(jmx.getMBeanServerConnection().queryNames(new ObjectName("org.apache.ZooKeeperService:*"), null))
-                    .isNotEmpty();
-        }
+        String address = "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
+        assertThat(runOn(home.resolve("runtime"), JmxClient.class, address)).contains("org.apache.ZooKeeperService:");
+    }
+
+    private static String runOn(Path java, Class<?> program, String argument) throws Exception {
+        return succeed(List.of(java + "/bin/java", "-cp", "target/test-classes", program.getName(), argument));
+    }
+
+    /** jlink adds no module for a service, so a missing provider fails only when somebody asks for it. */
+    @Test
+    void theRuntimeHasTheServiceProvidersOfAFullJdkExceptThoseListed() throws Exception {
+        List<String> bundled =
+                runOn(home.resolve("runtime"), Providers.class, "").lines().toList();
+
+        Stream<String> missing = runOn(SelfContainedPackages.jdk(), Providers.class, "")
+                .lines()
+                .filter(provider -> !bundled.contains(provider))
+                .map(provider -> provider.split(" ", 2)[0])
+                .distinct();
+
+        assertThat(missing)
+                .containsExactlyInAnyOrderElementsOf(Files.readAllLines(MODULES).stream()
+                        .filter(line -> line.startsWith("-"))
+                        .map(line -> line.substring(1))
+                        .toList());
+    }
+
+    @Test
+    void aMachineWithAnOldLibraryGetsAMessageThatSaysSo() throws Exception {
+        Files.writeString(directory.resolve("versions"), "GLIBCXX_3.4.19 { global: *; };");
+        succeed(List.of(
+                "gcc",
+                "-shared",
+                "-x",
+                "c",
+                "/dev/null",
+                "-o",
+                directory + "/libstdc++.so.6",
+                "-Wl,-soname,libstdc++.so.6,--version-script," + directory + "/versions"));
+
+        String output = run(home, "! LD_LIBRARY_PATH=$PWD \"$home\"/bin/start-server.sh --daemon zoo.cfg");
+
+        assertThat(output).hasLineCount(1).contains("libstdc++.so.6", "This machine's libraries are too old");
+    }
+
+    @Test
+    void theManualNamesTheOldestLibrariesThatWork() throws Exception {
+        String script =
+                "find \"$0\" -name '*.so' -exec cat {} + | LC_ALL=C grep -a -o -E \"$1\"'_[0-9.]+' | sort -V | tail -n 1";
+
+        String glibc =
+                succeed(List.of("sh", "-c", script, home.toString(), "GLIBC")).strip();
+        String libstdcxx =
+                succeed(List.of("sh", "-c", script, home.toString(), "GLIBCXX")).strip();
+
+        assertThat(Files.readString(home.resolve("docs/operate/install.md")))
+                .contains(glibc.replace("GLIBC_", "glibc ") + " ", "`" + libstdcxx + "`");
     }
 
     private static void writeAgent(Path file) throws IOException {
@@ -280,6 +357,19 @@ final class SelfContainedTest {
         assertThat(javaOfAServer("JAVA_HOME=" + other))
                 .isEqualTo(home.toRealPath().resolve("runtime/bin/java"));
         assertThat(javaOfAServer("PADDOCK_JAVA_HOME=" + other)).isEqualTo(other.resolve("bin/java"));
+    }
+
+    @Test
+    void theLogNamesTheJavaInUseAndAnIgnoredJavaHome() throws Exception {
+        String start = "\"$home\"/bin/start-server.sh --daemon zoo.cfg; \"$home\"/bin/stop-server.sh zoo.cfg";
+
+        String inherited = run(home, "export JAVA_HOME=/opt/java; " + start);
+        String log = Files.readString(directory.resolve("data/paddock.log"));
+        String configured = run(home, "echo JAVA_HOME=/opt/java >java.env; export JAVA_HOME=/opt/java; " + start);
+
+        assertThat(log).contains("running on Java 25", " in " + home.toRealPath() + "/runtime", "ignoring JAVA_HOME");
+        assertThat(inherited).doesNotContain("Warning");
+        assertThat(configured).contains("Warning: ignoring JAVA_HOME", "/opt/java, name it in PADDOCK_JAVA_HOME");
     }
 
     private Path javaOfAServer(String variable) throws Exception {
