@@ -201,7 +201,7 @@ public final class Shell {
 
     private ExitStatus inSession(ShellOptions options, Output output, ShellEnvironment surroundings, Body body) {
         ConnectSettings settings = options.session();
-        options.warning(settings).ifPresent(output::remark);
+        options.warnings(settings).forEach(output::remark);
         ShellSession session = new ShellSession(settings, output);
         RunningShell shell = new RunningShell(session, output, surroundings);
         ExitHook hook = ExitHook.add("stop-command", shell::stopForExit);

@@ -38,6 +38,9 @@ final class ShellOptions {
     private static final String DEFAULT_TIMEOUT_MS = "30000";
     private static final String DEFAULT_CONNECT_TIMEOUT_MS = "" + ConnectSettings.USUAL_CONNECT_TIMEOUT_MS;
 
+    private static final String SERVERS_VARIABLE = "PADDOCK_SERVERS";
+    private static final String AUTH_SOURCE = "env:" + Profile.AUTH_VARIABLE;
+
     private static final List<CommandOption> OPTIONS = List.of(
             CommandOption.value(
                     "HOSTS",
@@ -161,7 +164,9 @@ final class ShellOptions {
         int connectTimeoutMs = isWaiting
                 ? sessionTimeoutMs
                 : positive("--connect-timeout", value("--connect-timeout").orElse(DEFAULT_CONNECT_TIMEOUT_MS));
-        Optional<String> given = value("-s").or(() -> Optional.ofNullable(environment.get("PADDOCK_SERVERS")));
+        Optional<String> given = value("-s")
+                .or(() -> Optional.ofNullable(environment.get(SERVERS_VARIABLE))
+                        .filter(inherited -> !parsed.has("--profile")));
         Profile profile = profileName().map(name -> profile(name, given)).orElse(Profile.NONE);
         ConnectSettings settings = new ConnectSettings(
                         servers(given, profile),
@@ -169,27 +174,31 @@ final class ShellOptions {
                         connectTimeoutMs,
                         parsed.has("-r"),
                         clientProperties(value("--client-configuration").map(Path::of)),
-                        value("--auth")
-                                .map(this::credentialsFrom)
-                                .orElseGet(() -> credentials(credentialsInVariable())))
+                        value("--auth").map(this::credentialsFrom).orElseGet(() -> inheritedCredentials(profile)))
                 .under(profile);
         return parsed.has("--operator") ? LocalOperator.of(settings) : settings;
     }
 
-    /** Returns a warning if the servers are not those that the selected profile names. */
-    Optional<String> warning(ConnectSettings settings) {
+    /** Returns a warning if the servers are not those of the selected profile, and one if they get no credentials. */
+    List<String> warnings(ConnectSettings settings) {
         Profile profile = settings.profile();
-        if (profile.equals(Profile.NONE) || profile.isAt(settings.servers())) {
-            return Optional.empty();
+        List<String> warnings = new ArrayList<>();
+        if (!profile.equals(Profile.NONE) && !profile.isAt(settings.servers())) {
+            warnings.add("Warning: " + (parsed.has("-s") ? "-s" : SERVERS_VARIABLE) + " overrides the profile "
+                    + profile.name() + ", so this shell uses " + settings.servers()
+                    + (profile.owns(settings.servers()) ? "" : ", without the profile's credentials"));
         }
-        return Optional.of("Warning: " + (parsed.has("-s") ? "-s" : "PADDOCK_SERVERS") + " overrides the profile "
-                + profile.name() + ", so this shell uses " + settings.servers()
-                + (profile.owns(settings.servers()) ? "" : ", without the profile's credentials"));
+        if (profile.hidesAuthVariable() && profile.credentials().isEmpty() && !parsed.has("--auth")) {
+            warnings.add("Warning: " + settings.servers() + " does not get " + Profile.AUTH_VARIABLE
+                    + ", which is for the servers of " + (isSet(SERVERS_VARIABLE) ? SERVERS_VARIABLE : Profile.VARIABLE)
+                    + "; to send it, add --auth " + AUTH_SOURCE);
+        }
+        return warnings;
     }
 
     /** An empty name probably comes from a variable that is not set, and must not select the default server. */
     private Optional<String> profileName() {
-        boolean hasServers = parsed.has("-s") || environment.containsKey("PADDOCK_SERVERS");
+        boolean hasServers = parsed.has("-s") || environment.containsKey(SERVERS_VARIABLE);
         Optional<String> name = value("--profile")
                 .or(() -> Optional.ofNullable(environment.get(Profile.VARIABLE))
                         .filter(variable -> !variable.isEmpty() || !hasServers));
@@ -204,17 +213,49 @@ final class ShellOptions {
         Map<String, String> properties =
                 clientProperties(section.clientConfiguration().filter(file -> !parsed.has("--client-configuration")));
         section.tls().ifPresent(isTls -> properties.put(ZKClientConfig.SECURE_CLIENT, isTls.toString()));
-        Profile anonymous = new Profile(name, section.servers(), section.isReadOnly(), List.of(), properties);
+        Profile anonymous = new Profile(name, section.servers(), section.isReadOnly(), List.of(), properties, false);
         givenServers.ifPresent(ShellSession::checkServers);
-        boolean isOverridden = parsed.has("--auth")
-                || !credentialsInVariable().isBlank()
-                || !givenServers.map(anonymous::owns).orElse(true);
-        Optional<String> source = section.auth().filter(any -> !isOverridden);
+        boolean isAtOwnServers = givenServers.map(anonymous::owns).orElse(true);
+        boolean isOverridden = parsed.has("--auth") || (isSet(Profile.AUTH_VARIABLE) && !parsed.has("--profile"));
+        Optional<String> source = section.auth().filter(any -> isAtOwnServers && !isOverridden);
         List<Credential> credentials = source.map(this::credentialsFrom).orElse(List.of());
         if (source.isPresent() && credentials.isEmpty()) {
             throw ShellFailure.usage("The profile " + name + " has no credentials: " + source.get() + " is empty");
         }
-        return new Profile(name, anonymous.servers(), anonymous.isReadOnly(), credentials, properties);
+        String destination = isAtOwnServers ? anonymous.servers() : givenServers.orElseThrow();
+        boolean isNamed = value("--auth").or(() -> source).equals(Optional.of(AUTH_SOURCE));
+        boolean hidesVariable = parsed.has("--profile")
+                && isSet(Profile.AUTH_VARIABLE)
+                && !isNamed
+                && (source.isPresent() || !isAuthVariableFor(destination));
+        return new Profile(name, anonymous.servers(), anonymous.isReadOnly(), credentials, properties, hidesVariable);
+    }
+
+    /** The inherited credentials are for the inherited servers, if there are any. */
+    private boolean isAuthVariableFor(String servers) {
+        if (!isSet(SERVERS_VARIABLE) && !isSet(Profile.VARIABLE)) {
+            return true;
+        }
+        try {
+            String inherited = isSet(SERVERS_VARIABLE)
+                    ? variable(SERVERS_VARIABLE)
+                    : new ProfileFile(environment)
+                            .find(variable(Profile.VARIABLE))
+                            .servers();
+            ShellSession.checkServers(inherited);
+            return Profile.shareAServer(inherited, servers);
+        } catch (ShellFailure unknownServers) {
+            // A variable that the typed profile replaces must not stop the command.
+            return false;
+        }
+    }
+
+    private boolean isSet(String name) {
+        return !variable(name).isBlank();
+    }
+
+    private String variable(String name) {
+        return environment.getOrDefault(name, "");
     }
 
     /** Servers without a chroot keep that of the profile, so that a path means the same znode. */
@@ -236,8 +277,9 @@ final class ShellOptions {
         return properties;
     }
 
-    private String credentialsInVariable() {
-        return environment.getOrDefault("PADDOCK_AUTH", "");
+    private List<Credential> inheritedCredentials(Profile profile) {
+        boolean isLacking = profile.credentials().isEmpty() && !profile.hidesAuthVariable();
+        return isLacking ? credentials(variable(Profile.AUTH_VARIABLE)) : List.of();
     }
 
     private List<Credential> credentialsFrom(String source) {

@@ -17,6 +17,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
@@ -83,15 +85,98 @@ class ProfilesTest {
                     .contains("do not get its credentials", "ip: ")
                     .doesNotContain("digest");
 
-            environment.put("PADDOCK_SERVERS", other.address());
+            assertThat(output("--profile prod -s " + other.address() + " whoami"))
+                    .contains("-s overrides the profile prod", "ip: ")
+                    .doesNotContain("digest");
 
-            assertThat(output("--profile prod whoami"))
+            environment.put("PADDOCK_SERVERS", other.address());
+            environment.put("PADDOCK_PROFILE", "prod");
+
+            assertThat(output("whoami"))
                     .contains("PADDOCK_SERVERS overrides the profile prod", "ip: ")
                     .doesNotContain("digest");
-            assertThat(output("--profile prod set /a -"))
+            assertThat(output("set /a -"))
                     .contains("[" + other.address() + "/test-")
                     .doesNotContain("[prod]");
-            assertThat(output("--profile view set /a 2")).contains("read-only");
+            assertThat(output("--profile view -s " + other.address() + " set /a 2"))
+                    .contains("read-only");
+        }
+    }
+
+    @Test
+    void aTypedProfileDeletesNothingAtTheInheritedServers(ServerUnderTest.Server server) throws Exception {
+        run("--profile prod create /cache");
+        environment.put("PADDOCK_SERVERS", server.addressOfEmptyTree());
+        run("create /cache");
+
+        assertThat(run("--profile prod rm -r /cache")).isEqualTo(ExitStatus.DONE);
+
+        assertThat(output("ls /")).contains("cache");
+        assertThat(output("--profile prod ls /")).doesNotContain("cache");
+    }
+
+    /** Bob's login is inherited. OWN stands for the profiles' server, and OTHER for the same one at another address. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''        | ''      | --profile prod                          | ann
+            OWN       | ''      | --profile prod                          | ann
+            OTHER     | open    | --profile prod                          | ann
+            h:port    | ''      | --profile prod                          | ann
+            ''        | ''      | --profile open                          | bob
+            OWN,OTHER | ''      | --profile open                          | bob
+            ''        | prod    | --profile open                          | bob
+            OTHER     | ''      | --profile open                          | nobody
+            OTHER     | open    | --profile open                          | nobody
+            ''        | other   | --profile open                          | nobody
+            ''        | missing | --profile open                          | nobody
+            OTHER     | ''      | --profile open --auth env:PADDOCK_AUTH  | bob
+            OTHER     | ''      | --profile named                         | bob
+            ''        | ''      | --profile prod -s OTHER                 | bob
+            OTHER     | ''      | --profile prod -s OTHER                 | bob
+            OWN       | ''      | --profile prod -s OTHER                 | nobody
+            OTHER     | ''      | --profile prod -s OWN                   | ann
+            OWN       | prod    | -k                                      | bob
+            OTHER     | ''      | -s OWN                                  | bob
+            """)
+    void inheritedCredentialsOnlyFillWhatATypedProfileLacksAndOnlyAtTheirServers(
+            String inheritedServers, String inheritedProfile, String options, String user) throws Exception {
+        String own = servers.substring(0, servers.indexOf('/'));
+        try (Relay other = new Relay(own)) {
+            UnaryOperator<String> real = text -> text.replace("OWN", own).replace("OTHER", other.address());
+            String more = "[open]\nservers=OWN\n[other]\nservers=OTHER\n[named]\nservers=OWN\nauth=env:PADDOCK_AUTH\n";
+            Files.writeString(file, Files.readString(file) + real.apply(more));
+            environment.put("PADDOCK_SERVERS", real.apply(inheritedServers));
+            environment.put("PADDOCK_PROFILE", inheritedProfile);
+            environment.values().removeIf(String::isEmpty);
+            environment.put("PADDOCK_AUTH", "digest:bob:pw");
+            List<String> expected = user.equals("nobody") ? List.of() : List.of("digest: " + user);
+
+            assertThat(logins(real.apply(options) + " whoami")).isEqualTo(expected);
+            assertThat(printed.text().contains("does not get PADDOCK_AUTH")).isEqualTo(expected.isEmpty());
+
+            environment.putAll(variablesOfAProgram(real.apply(options)));
+            assertThat(logins("whoami")).as("a program of lock or watch").isEqualTo(expected);
+        }
+    }
+
+    private List<String> logins(String line) {
+        assertThat(run(line)).as(printed.text()).isEqualTo(ExitStatus.DONE);
+        return Pattern.compile("digest: \\w+")
+                .matcher(printed.text())
+                .results()
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    private Map<String, String> variablesOfAProgram(String options) throws InterruptedException {
+        Sink nowhere = Sink.plain(printed.remarks());
+        ShellSession session = new ShellSession(
+                ShellOptions.parse(options.split(" ", -1), environment).session(),
+                new Output(nowhere, nowhere, OutputFormat.TEXT));
+        try {
+            return session.variables();
+        } finally {
+            session.close();
         }
     }
 

@@ -15,18 +15,23 @@ import org.apache.zookeeper.client.ConnectStringParser;
  * @param isReadOnly whether the shell refuses writes, to any servers
  * @param credentials its credentials
  * @param clientProperties its settings of the ZooKeeper client
+ * @param hidesAuthVariable whether the inherited credentials are for other servers, or the profile has replaced them
  */
 public record Profile(
         String name,
         String servers,
         boolean isReadOnly,
         List<Credential> credentials,
-        Map<String, String> clientProperties) {
+        Map<String, String> clientProperties,
+        boolean hidesAuthVariable) {
     /** No profile was selected. */
-    public static final Profile NONE = new Profile("", "", false, List.of(), Map.of());
+    public static final Profile NONE = new Profile("", "", false, List.of(), Map.of(), false);
 
     /** The variable that selects a profile. */
     public static final String VARIABLE = "PADDOCK_PROFILE";
+
+    /** The variable with the default credentials. */
+    public static final String AUTH_VARIABLE = "PADDOCK_AUTH";
 
     private static final Pattern IDENTITY = Pattern.compile("(?i).*(keyStore|sasl).*");
 
@@ -39,6 +44,11 @@ public record Profile(
     /** Returns whether every server in a connect string is one of this profile. */
     public boolean owns(String others) {
         return !servers.isEmpty() && hosts(servers).containsAll(hosts(others));
+    }
+
+    /** Returns whether two connect strings have a server in common, so that they name the same ensemble. */
+    public static boolean shareAServer(String one, String other) {
+        return hosts(one).stream().anyMatch(hosts(other)::contains);
     }
 
     /** Returns whether a connect string leads to the tree that this profile names. */
@@ -64,7 +74,7 @@ public record Profile(
 
     /** Returns this profile with a member that one of its servers has named. */
     Profile withMember(String member) {
-        return new Profile(name, member + "," + servers, isReadOnly, credentials, clientProperties);
+        return new Profile(name, member + "," + servers, isReadOnly, credentials, clientProperties, hidesAuthVariable);
     }
 
     private static List<String> hosts(String connectString) {

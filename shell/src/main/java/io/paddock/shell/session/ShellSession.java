@@ -10,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -235,11 +236,14 @@ public final class ShellSession {
         }
         // Without the slash, that shell would add the profile's chroot.
         boolean hasLeftChroot = profile().servers().contains("/") && !servers().contains("/");
-        return Map.of(
-                "PADDOCK_SERVERS",
-                servers() + (hasLeftChroot ? "/" : ""),
-                Profile.VARIABLE,
-                profile().name());
+        Map<String, String> variables = new HashMap<>();
+        variables.put("PADDOCK_SERVERS", servers() + (hasLeftChroot ? "/" : ""));
+        variables.put(Profile.VARIABLE, profile().name());
+        if (profile().hidesAuthVariable()) {
+            // Next to these servers, the inherited credentials would pass for theirs.
+            variables.put(Profile.AUTH_VARIABLE, "");
+        }
+        return variables;
     }
 
     /** Returns whether the user has asked to wait longer than usual, or accepts a server without a quorum. */
