@@ -230,6 +230,33 @@ class ReviewedPlanTest {
         assertThat(run(1, "plan " + source("$lists: csv"))).contains("$lists must be json");
     }
 
+    @Test
+    void aDirectoryNeverStoresItsOwnPlansAndRollbackFiles() throws IOException {
+        Path top = Files.createDirectories(directory.resolve("app/sub")).getParent();
+        String source = top + " --root /app --prune";
+        Files.writeString(top.resolve("password"), "first");
+        run(0, "apply " + source + YES);
+        Files.writeString(top.resolve("password"), "second");
+        run(2, "plan " + source + " --out " + top.resolve("next"));
+        run(0, "apply " + top.resolve("next") + " --backup " + top.resolve("sub/undo"));
+
+        assertThat(run(0, "apply " + source + YES)).contains("leaving out " + top.resolve("next") + " and 1 more");
+
+        assertThat(run(0, "tree /app")).doesNotContain("next", "undo");
+        run(0, "diff /app @" + top);
+    }
+
+    @Test
+    void aStoredRollbackFileIsReportedAndPrunedWithoutPrintingIt() throws IOException {
+        Path undo = directory.resolve("undo");
+        String source = source("password: first") + " --root /app";
+        run(0, "apply " + source + " --yes --backup " + undo + "; put /app/undo @" + undo);
+
+        assertThat(run(0, "plan " + source)).contains("Warning: /app/undo holds a rollback file");
+        assertThat(run(0, "apply " + source + " --prune" + YES)).contains("- /app/undo (secret)");
+        assertThat(run(0, "plan " + source)).doesNotContain("Warning");
+    }
+
     private String source(String yaml) throws IOException {
         return Files.writeString(directory.resolve("c.yaml"), yaml).toString();
     }

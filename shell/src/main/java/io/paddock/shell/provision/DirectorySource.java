@@ -10,26 +10,38 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Reads a directory: a file is a znode with its bytes as data, a directory a znode with children. The file {@code
  * _data} holds the data of the directory it lies in. Directives and null data are in {@code .znodes.json} at the top, by
- * path. Other names that start with a dot are skipped; {@code %2E} is such a dot as part of a name.
+ * path. Other names that start with a dot are skipped; {@code %2E} is such a dot as part of a name. {@link OwnFiles} are
+ * skipped too.
  */
 final class DirectorySource {
     static final String DATA = "_data";
     static final String DIRECTIVES = ".znodes.json";
 
+    private final List<Path> ownFiles = new ArrayList<>();
+
     private DirectorySource() {}
 
-    static SourceNode read(Path directory) {
-        return PartialExports.readWhole(directory, () -> withDirectives(directory));
+    static SourceNode read(Path directory, Consumer<String> warnings) {
+        DirectorySource source = new DirectorySource();
+        SourceNode root = PartialExports.readWhole(directory, () -> source.withDirectives(directory));
+        if (!source.ownFiles.isEmpty()) {
+            int more = source.ownFiles.size() - 1;
+            warnings.accept("rollback files and saved plans are not part of a source; leaving out "
+                    + source.ownFiles.get(0) + (more == 0 ? "" : " and " + more + " more"));
+        }
+        return root;
     }
 
-    private static SourceNode withDirectives(Path directory) {
+    private SourceNode withDirectives(Path directory) {
         SourceNode root = directory(directory);
         Path directives = directory.resolve(DIRECTIVES);
         if (!Files.notExists(directives, LinkOption.NOFOLLOW_LINKS)) {
@@ -59,21 +71,29 @@ final class DirectorySource {
         return escaped.toString();
     }
 
-    private static SourceNode directory(Path directory) {
+    private SourceNode directory(Path directory) {
         SourceNode node = SourceNode.parent(directory.toString());
         for (Path file : list(directory)) {
             String fileName = file.getFileName().toString();
             if (fileName.equals(DATA)) {
-                node.add("$data", file(file));
+                add(node, "$data", file(file), file);
             } else if (!fileName.startsWith(".")) {
                 String name = znodeName(file);
                 boolean isDirectory = Files.isDirectory(file);
                 refuseCycle(file, isDirectory);
                 SourceNode child = isDirectory ? PartialExports.readNested(file, () -> directory(file)) : file(file);
-                node.add(name.startsWith("$") ? "$" + name : name, child);
+                add(node, name.startsWith("$") ? "$" + name : name, child, file);
             }
         }
         return node;
+    }
+
+    private void add(SourceNode parent, String key, SourceNode child, Path file) {
+        if (OwnFiles.isOne(child.bytes())) {
+            ownFiles.add(file);
+        } else {
+            parent.add(key, child);
+        }
     }
 
     private static void refuseCycle(Path file, boolean isDirectory) {

@@ -129,6 +129,7 @@ public final class Planner {
         kept.addAll(roots);
         List<String> extra = extra(desired, actual, kept);
         warnOfHiddenMarker(actual, markers, warnings);
+        warnings.addAll(OwnFiles.warnings(actual.values()));
         Optional<String> otherOwner = otherOwner(actual, markers);
         PlanSlips.refuseEmptyVariables(scope.root(), desired, changes);
         boolean isRemoving = scope.isPruning() && !extra.isEmpty();
@@ -268,7 +269,12 @@ public final class Planner {
         return paths.stream()
                 .sorted(ZnodePaths.ORDER.reversed())
                 .map(path -> new PlanStep(
-                        PlanStep.Kind.DELETE, path, State.of(actual.get(path)), State.ABSENT, markers.isSecret(path)))
+                        PlanStep.Kind.DELETE,
+                        path,
+                        State.of(actual.get(path)),
+                        State.ABSENT,
+                        markers.isSecret(path)
+                                || OwnFiles.isOne(actual.get(path).content())))
                 .toList();
     }
 
@@ -349,7 +355,8 @@ public final class Planner {
 
     private void add(
             List<PlanStep> changes, Desired desired, boolean isKnownSecret, String path, FetchedZnode actualOrNull) {
-        boolean isSecret = desired.isSecret() || isKnownSecret;
+        boolean isSecret =
+                desired.isSecret() || isKnownSecret || (actualOrNull != null && OwnFiles.isOne(actualOrNull.content()));
         List<ACL> acl = desired.isAclGiven() ? resolve(desired) : ZooDefs.Ids.OPEN_ACL_UNSAFE;
         if (actualOrNull == null) {
             changes.add(new PlanStep(

@@ -94,7 +94,7 @@ public final class SourceReader {
             }
             return DesiredTree.over(
                     below,
-                    DirectorySource.read(file),
+                    DirectorySource.read(file, warnings),
                     new DesiredTree.Reading(environment, substitution == Substitution.EVERYWHERE, file));
         }
         if (source.toLowerCase(Locale.ROOT).endsWith(".snapshot")) {
@@ -107,6 +107,10 @@ public final class SourceReader {
 
     private DesiredTree layerOfText(DesiredTree below, Path file, String text, Selection selection, List<Path> opened) {
         String name = file.toString().equals("-") ? "standard input" : file.toString();
+        if (OwnFiles.isOne(text)) {
+            throw ShellFailure.usage(name + " is a rollback file or a saved plan, not a source;"
+                    + " give the file itself to 'rollback' or 'apply'");
+        }
         SourceFormat format = selection.format().orElseGet(() -> formatOf(file.toString(), text));
         if (format != SourceFormat.YAML && !selection.documents().isEmpty()) {
             throw ShellFailure.usage(name + ": only YAML has documents; leave out --document");

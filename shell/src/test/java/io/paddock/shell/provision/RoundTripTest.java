@@ -58,7 +58,7 @@ public class RoundTripTest {
 
             assertAll("seed " + SEED + ": " + tree.keySet(), () -> {
                 DirectoryExport.write(directory, "/r", tree.values(), Markers.of(List.of()));
-                SourceNode parsed = DirectorySource.read(directory);
+                SourceNode parsed = DirectorySource.read(directory, warning -> {});
                 assertSame(tree, DesiredTree.over(DesiredTree.empty(), parsed, reading(false)), "");
             });
         }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sources as editors, spreadsheets and other systems save them: read as they are meant, or refused with place and cause. */
 class SavedFilesTest {
@@ -112,6 +113,38 @@ class SavedFilesTest {
                 .hasMessageNotContaining("{}");
         assertThat(values(Files.writeString(folder.resolve("c.properties"), "# none\n")))
                 .containsExactly("= null");
+    }
+
+    /** The rollback files of 0.1.0, 0.6.0 and the console, one after a formatter, and a plan. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"format\":1}\n{\"root\":\"/app\",\"changes\":[{\"change\":\"SET\"}]}\n",
+                "{\"format\":1}\n{\"progress\":\"0\",\"servers\":\"h:1\",\"root\":\"/\",\"changes\":[{\"cha",
+                "{\"format\":1}\n{\"root\":\"/ü\",\"owned\":true,\"changes\":[]}\n",
+                "{\n  \"format\": 1\n}\n{\n  \"root\": \"/app\",\n  \"changes\": [\n  ]\n}\n",
+                "{\"paddockPlan\":1}\n{\"servers\":\"h:1\"}\n"
+            })
+    void aRollbackFileOrAPlanIsNoPartOfASourceHoweverItIsSaved(String text) throws IOException {
+        Path sub = Files.createDirectory(folder.resolve("sub"));
+        Files.writeString(sub.resolve("theirs"), "{\"format\":1}\n{\"a\":1}\n");
+        for (byte[] bytes : savedForms(text)) {
+            Files.write(sub.resolve("_data"), bytes);
+            Path file = Files.write(folder.resolve("any.properties"), bytes);
+
+            assertThat(values(folder)).containsExactly("= null", "sub= null", "sub/theirs={\"format\":1}\n{\"a\":1}\n");
+            assertThatThrownBy(() -> values(file)).hasMessageContaining("is a rollback file or a saved plan");
+        }
+    }
+
+    private static List<byte[]> savedForms(String text) {
+        List<byte[]> forms = new ArrayList<>();
+        for (String form : List.of(text, "\ufeff" + text.replace("\n", "\r\n"))) {
+            for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+                forms.add(form.getBytes(Charset.forName(charset)));
+            }
+        }
+        return forms;
     }
 
     @Test
