@@ -3,6 +3,7 @@ package io.paddock.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -255,6 +256,61 @@ class ReviewedPlanTest {
         assertThat(run(0, "plan " + source)).contains("Warning: /app/undo holds a rollback file");
         assertThat(run(0, "apply " + source + " --prune" + YES)).contains("- /app/undo (secret)");
         assertThat(run(0, "plan " + source)).doesNotContain("Warning");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            e.yaml       | '# a: 1>'                  | FILE
+            e.yaml       | --->                       | FILE
+            e.yaml       | '%YAML 1.1>--- # a>...>'   | FILE
+            e.yaml       | null                       | FILE
+            e.yaml       | ~>                         | FILE
+            e.yaml       | 'a: 1>--->'                | FILE --document 2
+            e.yaml       | 'b: 1>--->--->a: 1'        | FILE --document 1 --document 2
+            e.yaml       | '# a: 1>'                  | BASE --overlay FILE
+            e.yaml       | '# a: 1>'                  | FILE --overlay BASE
+            e.yaml       | '# a: 1>'                  | ABOVE
+            e.json       | null>                      | FILE
+            e.properties | '# a=1>! b=1>'             | FILE
+            e.txt        | '#App Config Dashboard>'   | FILE
+            e.json       | '{"/zookeeper": {"content": ""}}' | FILE
+            """)
+    void aSourceWithoutContentPrunesNothingHoweverItIsSaved(String name, String lines, String words)
+            throws IOException {
+        String options = " --root /app --source app";
+        run(0, "apply " + source("a: 1\nb: 1") + options + YES);
+        Path file = directory.resolve(name);
+        Path above = Files.writeString(directory.resolve("above.yaml"), "$base: e.yaml");
+        String source = words.replace("FILE", file.toString())
+                        .replace("BASE", source("b: 1"))
+                        .replace("ABOVE", above.toString())
+                + options;
+
+        for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+            for (String text : List.of(lines.replace(">", "\n"), "\ufeff" + lines.replace(">", "\r\n"))) {
+                Files.writeString(file, text, Charset.forName(charset));
+
+                assertThat(run(2, "apply " + source + " --prune" + YES)).contains("--prune removes nothing");
+                assertThat(run(0, "apply " + source + YES + "; get /app/a")).contains("it has no content");
+            }
+        }
+    }
+
+    @Test
+    void aPlaceholderOverlayWorksWhileThereIsNothingToPrune() throws IOException {
+        Path overlay = Files.writeString(directory.resolve("dev.yaml"), "# nothing yet\n");
+
+        run(0, "apply " + source("a: 1") + " --overlay " + overlay + " --root /app --prune" + YES + "; get /app/a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"yaml", "properties", "zkui"})
+    void emptyBracesAreAnEmptyTree(String format) throws IOException {
+        run(0, "apply " + source("a: 1") + " --root /app" + YES);
+
+        run(0, "apply " + source("# none\n{}\n") + " --format " + format + " --root /app --prune" + YES);
+
+        assertThat(run(0, "ls /app")).contains("[.provisioned]");
     }
 
     private String source(String yaml) throws IOException {

@@ -50,10 +50,15 @@ public final class DesiredTree {
 
     private final NavigableMap<String, Desired> znodes;
 
+    /** The position of a file or document without content, or an empty string. It may have lost its znodes by mistake. */
+    private final String withoutContent;
+
     private DesiredTree(
             NavigableMap<String, Desired> written,
             Map<String, List<ACL>> subtreeAcls,
-            Map<String, ListFormat> listFormats) {
+            Map<String, ListFormat> listFormats,
+            String withoutContent) {
+        this.withoutContent = withoutContent;
         this.listFormats = listFormats;
         this.written = written;
         this.subtreeAcls = subtreeAcls;
@@ -91,7 +96,7 @@ public final class DesiredTree {
     public DesiredTree withoutNumbers() {
         NavigableMap<String, Desired> changed = new TreeMap<>(written);
         changed.replaceAll((path, znode) -> znode.withNumber(0));
-        return new DesiredTree(changed, subtreeAcls, listFormats);
+        return new DesiredTree(changed, subtreeAcls, listFormats, withoutContent);
     }
 
     /** Returns the same tree, mounted on {@code root}, with at least these sequence numbers by absolute path. */
@@ -99,7 +104,15 @@ public final class DesiredTree {
         NavigableMap<String, Desired> changed = new TreeMap<>(written);
         changed.replaceAll((path, znode) ->
                 znode.withNumber(Math.max(znode.sequence(), numbers.getOrDefault(ZnodePaths.under(root, path), 0))));
-        return new DesiredTree(changed, subtreeAcls, listFormats);
+        return new DesiredTree(changed, subtreeAcls, listFormats, withoutContent);
+    }
+
+    /** Fails if a part of the source has no content, because only {@code {}} states that it has no znodes. */
+    void requireContentToPrune() {
+        if (!withoutContent.isEmpty()) {
+            throw SourceNode.failure(
+                    withoutContent, "it has no content, so --prune removes nothing; write {} if it is to be empty");
+        }
     }
 
     List<String> secrets() {
@@ -150,7 +163,7 @@ public final class DesiredTree {
                             path,
                             Supply.NONE));
         }
-        return new DesiredTree(znodes, Map.of(), Map.of());
+        return new DesiredTree(znodes, Map.of(), Map.of(), "");
     }
 
     /** Returns whether it contains the data of a znode. */
@@ -188,12 +201,13 @@ public final class DesiredTree {
         if (builder.isTrue(root, "$exact")) {
             znodes.replaceAll((path, desired) -> desired.exact());
         }
-        return new DesiredTree(znodes, builder.subtreeAcls, builder.listFormats);
+        String withoutContent = root.kind() == SourceNode.Kind.NOTHING ? root.where() : base.withoutContent;
+        return new DesiredTree(znodes, builder.subtreeAcls, builder.listFormats, withoutContent);
     }
 
     /** Returns an empty tree. */
     public static DesiredTree empty() {
-        return new DesiredTree(emptyMap(), Map.of(), Map.of());
+        return new DesiredTree(emptyMap(), Map.of(), Map.of(), "");
     }
 
     /**

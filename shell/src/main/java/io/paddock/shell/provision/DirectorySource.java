@@ -44,10 +44,13 @@ final class DirectorySource {
     private SourceNode withDirectives(Path directory) {
         SourceNode root = directory(directory);
         Path directives = directory.resolve(DIRECTIVES);
+        boolean isStated = false;
         if (!Files.notExists(directives, LinkOption.NOFOLLOW_LINKS)) {
             SourceNode extra = JsonSource.parse(directives.toString(), InputFiles.read(directives));
             extra.children().forEach((key, node) -> merge(root, key, node));
-        } else if (root.children().isEmpty()) {
+            isStated = extra.kind() == SourceNode.Kind.CHILDREN;
+        }
+        if (root.children().isEmpty() && !isStated) {
             throw SourceNode.failure(
                     directory.toString(),
                     "it is empty; write {} to " + DIRECTIVES + " in it if the tree is to be empty");

@@ -134,6 +134,7 @@ public final class Planner {
         PlanSlips.refuseEmptyVariables(scope.root(), desired, changes);
         boolean isRemoving = scope.isPruning() && !extra.isEmpty();
         if (isRemoving) {
+            desired.requireContentToPrune();
             changes.addAll(removals(extra, actual, markers));
         }
         refuseOthers(changes, otherOwner, roots);

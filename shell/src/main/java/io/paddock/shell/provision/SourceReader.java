@@ -117,12 +117,10 @@ public final class SourceReader {
         }
         Export.refuseIncomplete(name, text);
         List<SourceNode> documents = switch (format) {
-            case YAML -> YamlSource.parse(name, refusingEmpty(name, text, "{}"), selection.documents());
+            case YAML -> YamlSource.parse(name, refusingBlank(name, text), selection.documents());
             case JSON, ZK_SHELL -> List.of(JsonSource.parse(name, text));
-            case PROPERTIES ->
-                List.of(PropertiesSource.parse(
-                        name, refusingEmpty(name, text, "a line with only a # comment"), warnings));
-            case ZKUI -> List.of(ZkuiSource.parse(name, refusingEmpty(name, text, "a line with only a # comment")));
+            case PROPERTIES -> List.of(ofLines(name, text, () -> PropertiesSource.parse(name, text, warnings)));
+            case ZKUI -> List.of(ofLines(name, text, () -> ZkuiSource.parse(name, text)));
         };
         DesiredTree tree = below;
         for (SourceNode root : documents) {
@@ -136,9 +134,13 @@ public final class SourceReader {
             if (substitution == Substitution.NOWHERE && root.children().containsKey("$exact") && text.contains("$${")) {
                 throw ShellFailure.usage(name + " is an export, in which $${ stands for ${; leave out --literal");
             }
+            SourceNode converted = isOfZkShell ? nothingIfEmpty(ZkShellSource.convert(root)) : root;
+            if (converted.kind() == SourceNode.Kind.NOTHING) {
+                warnings.accept(converted.where() + ": it has no content; write {} if it is to be empty");
+            }
             tree = DesiredTree.over(
                     tree,
-                    isOfZkShell ? ZkShellSource.convert(root) : root,
+                    converted,
                     new DesiredTree.Reading(
                             environment, isSubstituting, file.toAbsolutePath().getParent()));
         }
@@ -159,10 +161,25 @@ public final class SourceReader {
                                         + ": a source must be a directory, or a .yaml, .yml, .json or .properties file; otherwise name its --format"));
     }
 
-    /** A failed export or pipe leaves an empty text, and with {@code --prune} that would delete every znode. */
-    private static String refusingEmpty(String name, String text, String emptyTree) {
+    /** Formats with a line for each znode have no syntax for an empty tree, so they borrow that of YAML and JSON. */
+    private static SourceNode ofLines(String name, String text, Supplier<SourceNode> parser) {
+        List<String> first = refusingBlank(name, text)
+                .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith("!"))
+                .limit(2)
+                .toList();
+        return first.equals(List.of("{}")) ? SourceNode.parent(name) : nothingIfEmpty(parser.get());
+    }
+
+    private static SourceNode nothingIfEmpty(SourceNode root) {
+        return root.children().isEmpty() ? SourceNode.nothing(root.where()) : root;
+    }
+
+    /** A failed export or pipe leaves an empty text. */
+    private static String refusingBlank(String name, String text) {
         if (text.isBlank()) {
-            throw ShellFailure.usage(name + ": it is empty; write " + emptyTree + " if the tree is to be empty");
+            throw ShellFailure.usage(name + ": it is empty; write {} if the tree is to be empty");
         }
         return text;
     }

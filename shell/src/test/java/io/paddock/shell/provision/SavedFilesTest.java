@@ -108,11 +108,19 @@ class SavedFilesTest {
             assertThatThrownBy(() -> values(file)).hasMessageContaining("it is empty");
         }
         assertThat(values(Files.writeString(folder.resolve("c.yaml"), "{}"))).containsExactly("= null");
-        assertThatThrownBy(() -> values(Files.writeString(folder.resolve("c.properties"), "")))
-                .hasMessageContaining("# comment")
-                .hasMessageNotContaining("{}");
-        assertThat(values(Files.writeString(folder.resolve("c.properties"), "# none\n")))
-                .containsExactly("= null");
+    }
+
+    @Test
+    void aDirectoryWithOnlyIgnoredFilesIsRefused() throws IOException {
+        Files.writeString(folder.resolve(".gitkeep"), "");
+        Files.writeString(folder.resolve("plan"), "{\"paddockPlan\":1}\n{}\n");
+        assertThatThrownBy(() -> values(folder)).hasMessageContaining("it is empty");
+
+        Files.writeString(folder.resolve(".znodes.json"), "null");
+        assertThatThrownBy(() -> values(folder)).hasMessageContaining("it is empty");
+
+        Files.writeString(folder.resolve(".znodes.json"), "{}");
+        assertThat(values(folder)).containsExactly("= null");
     }
 
     /** The rollback files of 0.1.0, 0.6.0 and the console, one after a formatter, and a plan. */
