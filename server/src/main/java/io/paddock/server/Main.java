@@ -166,6 +166,7 @@ public final class Main {
                         "until the next restart, leaving the memory and files of these options to ZooKeeper: {}",
                         options));
         Launcher.environmentFiles().ifPresent(files -> log.info("the environment comes from {}", files));
+        Launcher.fromKafka().ifPresent(names -> log.info("these settings come from Kafka's variables: {}", names));
         Launcher.replacedJars()
                 .ifPresent(jars -> log.info("ignoring jars in CLASSPATH that Paddock replaces: {}", jars));
         Launcher.needless().ifPresent(names -> log.info("Paddock does not use these variables and files: {}", names));

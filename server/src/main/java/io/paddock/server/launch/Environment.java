@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -22,6 +23,7 @@ final class Environment {
     private final Host host;
     private final Map<String, String> values;
     private final Map<String, String> changes = new TreeMap<>();
+    private UnaryOperator<String> settingsInFile = key -> "";
 
     Environment(Map<String, String> variables, Host host) {
         this.host = host;
@@ -58,7 +60,9 @@ final class Environment {
     }
 
     Environment copy() {
-        return new Environment(values, host);
+        Environment copy = new Environment(values, host);
+        copy.settingsInFile = settingsInFile;
+        return copy;
     }
 
     /** Returns the value of the first of these variables that is set, or an empty string. */
@@ -107,6 +111,16 @@ final class Environment {
                 .splitAsStream(get(name))
                 .filter(item -> !item.isEmpty())
                 .toList();
+    }
+
+    /** Takes the server's configuration file, whose settings Kafka's variables must leave alone. */
+    void useConfig(String file, String text) throws ConfigException {
+        settingsInFile = new ConfigLookup(file, text, new ConfigEnvironment(Map.of(), host, 0))::text;
+    }
+
+    /** Returns a setting of that file, or an empty string. */
+    String settingInFile(String key) {
+        return settingsInFile.apply(key);
     }
 
     /** Returns the JVM options that the operator has given to the server. */

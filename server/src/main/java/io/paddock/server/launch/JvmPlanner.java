@@ -303,6 +303,7 @@ final class JvmPlanner {
                         Map.entry("postponed", String.join(" ", postponed)),
                         Map.entry("withheld", String.join(" ", withheld)),
                         Map.entry("files", String.join(", ", sources)),
+                        Map.entry("fromKafka", String.join(" ", kafka.given())),
                         Map.entry("unused", String.join(" ", kafka.unused())),
                         Map.entry("ignored", String.join(" ", ignored)))
                 .filter(report -> !report.getValue().isEmpty())

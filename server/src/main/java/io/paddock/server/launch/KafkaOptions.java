@@ -1,40 +1,49 @@
 package io.paddock.server.launch;
 
+import io.paddock.server.config.AccessWidening;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
 import io.paddock.server.config.SettingTable;
 import io.paddock.server.process.JavaCommand;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Chooses the options for a server from the variables that Kafka's {@code zookeeper-server-start.sh} passes to Java.
  *
- * <p>A unit often turns authentication on there. A login shell may export the same variables for a broker or a client,
- * whose agents, ports and heap a server must not take. So only settings and security properties count, unless
- * Paddock's script of that name starts the server.
+ * <p>A unit often turns authentication on there, but a login shell may export the same variables for a broker or a
+ * client. So outside Paddock's script of that name and the image, they only give the settings and security properties
+ * that the server's own configuration lacks, and none that widens access. A start fails only if authentication that
+ * they require would be missing.
  */
 final class KafkaOptions {
-    /** These override Kafka's variables on the server's command line. */
+    /** In the order in which they override each other. They all come after Kafka's variables on the command line. */
     private static final List<String> OWN_VARIABLES = List.of("SERVER_JVMFLAGS", "JVMFLAGS", "_JAVA_OPTIONS");
 
-    /** Clients read this setting too. */
-    private static final String SIZE_LIMIT = "jute.maxbuffer";
+    /** Java reads these before the command line. */
+    private static final List<String> LEADING_VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS");
 
+    private static final String PREFIX = "zookeeper.";
     private static final String JAAS = ContainerLogins.PROPERTY;
     private static final String JMX = "com.sun.management.jmxremote.";
-    private static final String JAAS_COMMENT = "(?s:/\\*.*?\\*/)|/.*+";
-    private static final String JAAS_WORD = "\"(?:[^\"\\\\\\n]++|\\\\.)*+\"|'[^'\\n]*+'|[\\w.$-]++";
 
-    /** A comment, or a word in group 1. Group 2 is the brace that makes it the name of a section. */
-    private static final Pattern JAAS_TOKEN =
-            Pattern.compile(JAAS_COMMENT + "|(" + JAAS_WORD + ")(?:\\s|" + JAAS_COMMENT + ")*+(\\{)?");
+    private static final List<String> SERVER_SECTIONS = List.of("Server", "QuorumServer", "QuorumLearner");
+    private static final List<String> SECTION_SETTINGS =
+            List.of("sasl.serverconfig", "quorum.auth.server.saslLoginContext", "quorum.auth.learner.saslLoginContext");
 
-    private static final Predicate<String> FOREIGN_SECTION = matching("(?i).*kafka.*|client");
+    private static final String SASL = "(sessionRequireClientSASLAuth|quorum\\.auth\\.\\w+Sasl)=true";
+    private static final Predicate<String> REQUIRES_SASL =
+            matching("(?i)-Dzookeeper\\.(" + SASL + "|enforce\\.auth\\.schemes=.*sasl.*)");
+
+    /** It also finds the property in a mistyped word. */
+    private static final Predicate<String> REQUIRES_AUTHENTICATION = matching("(?i).*Dzookeeper\\.(" + SASL
+            + "|(enforce\\.auth\\.enabled|admin\\.needClientAuth|sslQuorum)=true|ssl\\.(quorum\\.)?clientAuth=need).*");
+
     private static final Predicate<String> FOR_CLIENTS = matching("zookeeper\\.(sasl\\.client.*|clientCnxnSocket"
             + "|client\\.secure|request\\.timeout|server\\.(principal|realm)|disableAutoWatchReset|set\\.acl)");
     private static final Predicate<String> JAVA_SECURITY = matching("java\\.security\\.(auth\\..*|krb5\\..*|properties)"
@@ -51,24 +60,25 @@ final class KafkaOptions {
     private final Environment environment;
     private final List<Option> all = new ArrayList<>();
 
-    /** The options that an environment file has removed from a variable. */
-    private final List<Option> earlier = new ArrayList<>();
-
-    private final boolean isKafkasScript;
+    private final List<Option> own = new ArrayList<>();
+    private final LauncherKind kind;
 
     KafkaOptions(Environment environment) {
         this.environment = environment;
-        this.isKafkasScript = LauncherKind.of(environment) == LauncherKind.KAFKA;
+        this.kind = LauncherKind.of(environment);
         KafkaVariables variables = new KafkaVariables(environment);
         for (String variable : KafkaVariables.NAMES) {
-            List<String> words = isKafkasScript ? variables.completed(variable) : variables.written(variable);
-            List<Option> removed = variables.written(Environment.earlier(variable)).stream()
+            List<String> words = isKafkasScript() ? variables.completed(variable) : variables.written(variable);
+            variables.written(Environment.earlier(variable)).stream()
                     .filter(word -> !words.contains(word))
-                    .map(word -> new Option(variable, word, true))
-                    .toList();
-            earlier.addAll(removed);
-            all.addAll(removed);
+                    .forEach(word -> all.add(new Option(variable, word, true)));
             words.forEach(word -> all.add(new Option(variable, word, false)));
+        }
+        if (!all.isEmpty()) {
+            Stream.concat(mayBeForOthers() ? LEADING_VARIABLES.stream() : Stream.empty(), OWN_VARIABLES.stream())
+                    .forEach(variable -> environment
+                            .expand(environment.words(variable))
+                            .forEach(word -> own.add(new Option(variable, word, false))));
         }
     }
 
@@ -91,119 +101,108 @@ final class KafkaOptions {
                 .toList();
     }
 
-    /** Returns the names of the other options. */
+    /** Returns the names of the options that the server gets from variables that may be for another program. */
+    List<String> given() {
+        return mayBeForOthers() ? names(all.stream().filter(this::isPassed)) : List.of();
+    }
+
+    /** Returns the names of the options that the server does not get. */
     List<String> unused() {
-        List<String> own = ownOptions().stream().map(Option::word).toList();
-        return all.stream()
-                .filter(option -> !isPassed(option) && !own.contains(option.word()))
-                .filter(option -> option.word().matches("-(D|X|javaagent|agent).*"))
-                .map(option -> option.word().split("=", 2)[0])
-                .distinct()
-                .toList();
+        return names(all.stream()
+                .filter(option -> !isPassed(option) && !isRepetition(option))
+                .filter(option ->
+                        option.word().matches("(@|-D|-X|-javaagent|-agent).*") || MISTYPED.test(option.word())));
     }
 
-    private boolean isPassed(Option option) {
-        return isWholeVariableForServer(option) || isAdopted(option);
+    /** Leaves out the values, which may be secrets. */
+    private static List<String> names(Stream<Option> options) {
+        return options.map(option -> option.word().split("=", 2)[0]).distinct().toList();
     }
 
-    private boolean isWholeVariableForServer(Option option) {
-        return isKafkasScript && !option.isRemoved();
+    private boolean isRepetition(Option option) {
+        return own.stream().anyMatch(other -> other.word().equals(option.word()))
+                || ownValue(option.name()).equals(Optional.of(option.value()));
     }
 
-    /** Fails if an option that may restrict access would not take effect. */
+    /** Fails if authentication that the variables require would be missing. */
     void requireEffect() throws ConfigException {
         for (Option option : all) {
-            if (MISTYPED.test(option.word())) {
+            if (MISTYPED.test(option.word()) && (!mayBeForOthers() || REQUIRES_AUTHENTICATION.test(option.word()))) {
                 throw new ConfigException(option.variable() + " has a property that Java would not read, and that may"
                         + " restrict access: write each as -Dname=value, after a blank and without quotes.");
             }
-            if (option.isJaas() && !isPassed(option) && jaasText(option).isEmpty() && !hasOwnJaas()) {
+            if (JavaCommand.namesFile(option.word()) && !isPassed(option) && hidesAuthentication(option)) {
+                throw new ConfigException(option.variable() + " names the file of options " + option.word()
+                        + ", which requires authentication: move that word to SERVER_JVMFLAGS.");
+            }
+            if (option.isJaas() && isSaslWithoutUsers() && jaasText(option).isEmpty()) {
                 throw new ConfigException(option.variable() + " names the JAAS file " + option.value()
                         + ", which is missing, empty or unreadable." + LaunchReview.IGNORE);
             }
-            if (JavaCommand.namesFile(option.word()) && !isPassed(option) && mayHideProperties(option)) {
-                throw new ConfigException(option.variable() + " names the file of options " + option.word()
-                        + ", which may restrict access: move that word to SERVER_JVMFLAGS.");
-            }
         }
-        requireAgreement(this::mayRestrictServer);
-        requireEarlierValues();
+        requireProtections();
     }
 
-    private boolean hasOwnJaas() {
-        return ownOptions().stream().anyMatch(Option::isJaas);
+    /** Such a file is not taken apart, because its secrets would then stand on the command line. */
+    private boolean hidesAuthentication(Option file) {
+        return environment.expand(List.of(file.word())).stream()
+                .filter(REQUIRES_AUTHENTICATION)
+                .anyMatch(word -> !isRepetition(new Option(file.variable(), word, false)));
     }
 
-    private void requireEarlierValues() throws ConfigException {
-        for (Option option : earlier) {
-            boolean isChanged = all.stream()
-                    .anyMatch(other -> !other.isRemoved()
-                            && other.name().equals(option.name())
-                            && isPassed(other)
-                            && !isSame(option, other));
-            if (isChanged && isAdopted(option) && mayRestrictServer(option)) {
+    private boolean isSaslWithoutUsers() {
+        return all.stream().anyMatch(option -> REQUIRES_SASL.test(option.word()))
+                && all.stream().noneMatch(option -> option.isJaas() && isPassed(option))
+                && ownValue(JAAS).isEmpty();
+    }
+
+    /** Fails if another variable or an environment file turns off what one of Kafka's variables requires. */
+    void requireProtections() throws ConfigException {
+        for (Option option : all) {
+            if (option.name().isEmpty() || !mustHold(option)) {
+                continue;
+            }
+            Option latest = last(all, option.name()).orElse(option);
+            Option other = last(own, option.name()).orElse(latest);
+            if (other.value().equalsIgnoreCase(option.value())) {
+                continue;
+            }
+            if (option.equals(latest)) {
+                throw new ConfigException(option.variable() + " and " + other.variable() + " set -D" + option.name()
+                        + " to different values: remove it from one of them.");
+            }
+            if (option.isRemoved()) {
                 throw new ConfigException("an environment file such as java.env changes the value of -D" + option.name()
                         + " in " + option.variable() + ": remove it from that file, or from the server's environment.");
             }
         }
     }
 
-    /** Brokers have their own size limit and key stores, which must not prevent the start of a server with others. */
-    private boolean mayRestrictServer(Option option) {
-        if (JAVA_SECURITY.test(option.name())) {
-            return all.stream().anyMatch(other -> isServersSetting(other) || (other.isJaas() && isAdopted(other)));
+    private boolean mustHold(Option option) {
+        return REQUIRES_AUTHENTICATION.test(option.word())
+                || (!mayBeForOthers()
+                        && option.value().equalsIgnoreCase("true")
+                        && ConfigLookup.protections().contains(key(option.name())));
+    }
+
+    private boolean isKafkasScript() {
+        return kind == LauncherKind.KAFKA;
+    }
+
+    private boolean mayBeForOthers() {
+        return !isKafkasScript() && kind != LauncherKind.IMAGE;
+    }
+
+    private boolean isPassed(Option option) {
+        if (isKafkasScript() && !option.isRemoved()) {
+            return true;
         }
-        return !option.name().equals(SIZE_LIMIT);
+        return isForAServer(option) && (!mayBeForOthers() || (isLacking(option) && isHarmless(option)));
     }
 
-    /** Fails if one of the server's own variables changes a switch that one of Kafka's turns on to restrict access. */
-    void requireProtections() throws ConfigException {
-        requireAgreement(option -> option.value().equalsIgnoreCase("true")
-                && ConfigLookup.protections().contains(option.name().replaceFirst("^zookeeper\\.", "")));
-    }
-
-    private void requireAgreement(Predicate<Option> matters) throws ConfigException {
-        Map<String, Option> own = new LinkedHashMap<>();
-        ownOptions().forEach(option -> own.put(option.name(), option));
-        Map<String, Option> last = new LinkedHashMap<>();
-        all.stream().filter(this::isAdopted).forEach(option -> last.put(option.name(), option));
-        for (Option option : last.values()) {
-            Option other = own.getOrDefault(option.name(), option);
-            if (!isSame(option, other) && matters.test(option)) {
-                // Without the values, which may be secrets.
-                throw new ConfigException(option.variable() + " and " + other.variable() + " set -D" + option.name()
-                        + " to different values: remove it from one of them.");
-            }
-        }
-    }
-
-    private List<Option> ownOptions() {
-        return OWN_VARIABLES.stream()
-                .flatMap(variable -> environment.expand(environment.words(variable)).stream()
-                        .map(word -> new Option(variable, word, false)))
-                .toList();
-    }
-
-    private boolean isSame(Option one, Option other) {
-        return one.value().equals(other.value())
-                || (one.isJaas() && !jaasText(one).isEmpty() && jaasText(one).equals(jaasText(other)));
-    }
-
-    /** Such a file is not taken apart, because its secrets would then stand on the command line. */
-    private boolean mayHideProperties(Option file) {
-        if (OWN_VARIABLES.stream().anyMatch(name -> environment.words(name).contains(file.word()))) {
-            return false;
-        }
-        List<String> words = environment.expand(List.of(file.word()));
-        return words.isEmpty() || words.stream().anyMatch(word -> isAdopted(new Option(file.variable(), word, false)));
-    }
-
-    private boolean isAdopted(Option option) {
+    private boolean isForAServer(Option option) {
         if (option.isJaas()) {
-            // The server does not start without the file, and a client's path may be relative to another directory.
-            return jaasText(option).isEmpty()
-                    ? all.stream().anyMatch(KafkaOptions::isServersSetting)
-                    : !isForeignJaas(option);
+            return hasServerSection(option);
         }
         if (option.name().equals(JMX + "host")
                 && environment.get("JMXLOCALONLY").equalsIgnoreCase("true")) {
@@ -216,39 +215,95 @@ final class KafkaOptions {
 
     private static boolean isSetting(Option option) {
         String name = option.name();
-        if (name.startsWith("zookeeper.") || name.startsWith("paddock.")) {
+        if (name.startsWith(PREFIX) || name.startsWith("paddock.")) {
             return !FOR_CLIENTS.test(name);
         }
         return !name.isEmpty() && SettingTable.findInAnySpelling(name).isPresent();
     }
 
-    private static boolean isServersSetting(Option option) {
-        return isSetting(option) && !option.name().equals(SIZE_LIMIT);
-    }
-
     private boolean opensJmxPort() {
         return environment.has("JMXPORT")
-                || (isKafkasScript
-                        && all.stream().anyMatch(option -> option.name().equals(JMX + "port")))
-                || ownOptions().stream().anyMatch(option -> option.name().equals(JMX + "port"));
+                || (isKafkasScript() && last(all, JMX + "port").isPresent())
+                || last(own, JMX + "port").isPresent();
     }
 
-    /** Returns whether the file has only the sections of brokers and clients. */
-    private boolean isForeignJaas(Option option) {
-        List<String> sections = JAAS_TOKEN
-                .matcher(jaasText(option))
-                .results()
-                .filter(found -> found.group(2) != null)
-                .map(found -> found.group(1).replaceAll("[\"']", ""))
-                .toList();
-        return !sections.isEmpty() && sections.stream().allMatch(FOREIGN_SECTION);
+    private boolean hasServerSection(Option jaas) {
+        List<String> wanted = new ArrayList<>(SERVER_SECTIONS);
+        for (String setting : SECTION_SETTINGS) {
+            ownValue(PREFIX + setting).or(() -> kafkasValue(PREFIX + setting)).ifPresent(wanted::add);
+        }
+        return JaasSections.namesIn(jaasText(jaas)).stream()
+                .anyMatch(section -> wanted.stream().anyMatch(section::equalsIgnoreCase));
     }
 
     private String jaasText(Option option) {
         return environment.textOf(option.value().replaceFirst("^=?(file:)?", ""));
     }
 
-    /** A word of a variable. Its name is empty unless it sets a system property. */
+    private static boolean isHarmless(Option option) {
+        return !MISTYPED.test(option.word()) && !AccessWidening.isCausedBy(key(option.name()), option.value());
+    }
+
+    /** The password, the type and the protocols for another program's store do not fit the server's. */
+    private boolean isLacking(Option option) {
+        String name = option.name();
+        if (ownValue(name).isPresent()) {
+            return false;
+        }
+        if (name.startsWith("javax.net.ssl.")) {
+            return !isAnotherStore(name.replaceFirst("Store.*", "Store"));
+        }
+        if (name.startsWith(PREFIX + "ssl.quorum.")) {
+            return !hasAnotherStore(PREFIX + "ssl.quorum.");
+        }
+        return !name.startsWith(PREFIX + "ssl.") || !(hasAnotherStore(PREFIX + "ssl.") || isTlsOfAClient());
+    }
+
+    private boolean hasAnotherStore(String prefix) {
+        return isAnotherStore(prefix + "keyStore.location") || isAnotherStore(prefix + "trustStore.location");
+    }
+
+    private boolean isAnotherStore(String location) {
+        Optional<String> servers = ownValue(location);
+        Optional<String> kafkas = kafkasValue(location);
+        return servers.isPresent() && kafkas.isPresent() && !servers.equals(kafkas);
+    }
+
+    /** A client without a certificate names only a trust store, which a server without one must not take. */
+    private boolean isTlsOfAClient() {
+        return kafkasValue(PREFIX + "client.secure").isPresent()
+                && kafkasValue(PREFIX + "ssl.keyStore.location").isEmpty()
+                && ownValue(PREFIX + "ssl.keyStore.location").isPresent();
+    }
+
+    /** Returns the value of a property in the server's configuration file, or else in its own variables. */
+    private Optional<String> ownValue(String name) {
+        return Optional.of(environment.settingInFile(key(name)))
+                .filter(value -> !value.isEmpty())
+                .or(() -> last(own, name).map(Option::value));
+    }
+
+    private Optional<String> kafkasValue(String name) {
+        return last(all, name).map(Option::value);
+    }
+
+    private static Optional<Option> last(List<Option> options, String name) {
+        String wanted = inOneSpelling(name);
+        return options.stream()
+                .filter(option ->
+                        !name.isEmpty() && inOneSpelling(option.name()).equals(wanted))
+                .reduce((earlier, later) -> later);
+    }
+
+    private static String inOneSpelling(String name) {
+        return key(name).replace("_", "").replace("-", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static String key(String name) {
+        return name.startsWith(PREFIX) ? name.substring(PREFIX.length()) : name;
+    }
+
+    /** A word of a variable, which an environment file may have removed. Its name is empty unless it sets a property. */
     private record Option(String variable, String word, boolean isRemoved) {
         String name() {
             return word.startsWith("-D") ? word.substring(2).split("=", 2)[0] : "";

@@ -53,14 +53,12 @@ final class LaunchReview {
         Path given = host.workingDirectory().resolve(arguments.get(0));
         Path file = host.isDirectory(given) ? given.resolve("zoo.cfg") : given;
         Optional<String> text = host.read(file);
-        return text.isEmpty()
-                ? List.of()
-                : new LaunchReview(
-                                environment,
-                                host,
-                                Optional.of(file),
-                                environment.lookup(arguments.get(0), text.get(), host))
-                        .run();
+        if (text.isEmpty()) {
+            return List.of();
+        }
+        environment.useConfig(arguments.get(0), text.get());
+        ConfigLookup config = environment.lookup(arguments.get(0), text.get(), host);
+        return new LaunchReview(environment, host, Optional.of(file), config).run();
     }
 
     /**

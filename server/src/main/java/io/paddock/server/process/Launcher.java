@@ -46,6 +46,11 @@ public final class Launcher {
         return property("files");
     }
 
+    /** Returns the names of the options that come from Kafka's variables, outside Kafka's script and the image. */
+    public static Optional<String> fromKafka() {
+        return property("fromKafka");
+    }
+
     /** Returns the options for Java that the script has left out, because they would prevent the start. */
     public static Optional<String> ignoredOptions() {
         return property("ignored");

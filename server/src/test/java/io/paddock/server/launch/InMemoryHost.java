@@ -101,6 +101,14 @@ final class InMemoryHost implements Host {
         return new JvmPlanner(new Environment(variables, this), this, this::isWritable).plan(workingDirectory());
     }
 
+    /** Plans as a start does, with a configuration file of this text. */
+    JvmPlan jvmPlan(String config) throws ConfigException, InvalidVariableException {
+        file("/conf/zoo.cfg", config);
+        Environment environment = new Environment(variables, this);
+        LaunchReview.run(environment, this, List.of("/conf/zoo.cfg"));
+        return new JvmPlanner(environment, this, this::isWritable).plan(workingDirectory());
+    }
+
     @Override
     public Optional<String> read(Path path) {
         return Optional.ofNullable(files.get(path));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.config.ConfigException;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,10 @@ final class KafkaOptionsTest {
         host.with(name + "=" + REQUIRED + "~" + JAAS + "/server.conf");
 
         assertThat(host.jvmPlan().given()).containsExactly(REQUIRED, JAAS + "/server.conf");
-        assertThat(host.jvmPlan().reports()).containsExactly("-Dpaddock.launcher.files=" + name);
+        assertThat(host.jvmPlan().reports())
+                .containsExactly(
+                        "-Dpaddock.launcher.files=" + name,
+                        "-Dpaddock.launcher.fromKafka=-Dzookeeper.sessionRequireClientSASLAuth -Djava.security.auth.login.config");
         assertThat(host.containerPlan().assignments().toString().lines().filter(line -> line.startsWith("JVM_GIVEN=")))
                 .singleElement()
                 .asString()
@@ -104,7 +108,103 @@ final class KafkaOptionsTest {
         assertThat(host.jvmPlan().given())
                 .endsWith("-Djute.maxbuffer=2", "-Djavax.net.ssl.trustStore=own.jks", JAAS + "/server.conf")
                 .doesNotContain(JAAS + jaas);
-        assertThatThrownBy(host.with("EXTRA_ARGS=" + REQUIRED)::jvmPlan).hasMessageContaining("to different values");
+        assertThat(host.with("EXTRA_ARGS=" + REQUIRED).jvmPlan().given()).contains(REQUIRED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "zookeeper.skipACL=yes",
+                "zookeeper.skip_acl=yes",
+                "zookeeper.DigestAuthenticationProvider.superDigest=super:hunter2",
+                "zookeeper.SASLAuthenticationProvider.superPassword=hunter2",
+                "zookeeper.X509AuthenticationProvider.superUser=CN=kafka",
+                "zookeeper.superUser=kafka",
+                "zookeeper.SUPERUSER.1=kafka",
+                "zookeeper.letAnySaslUserDoX=kafka",
+                "zookeeper.allowSaslFailedClients=TRUE",
+                "zookeeper.ssl.clientAuth=want",
+                "zookeeper.ssl.quorum.hostnameVerification=false",
+                "zookeeper.reconfigEnabled=true",
+                "zookeeper.admin.enableServer=true",
+                "zookeeper.admin.serverAddress=10.0.0.1",
+                "zookeeper.clientPort=2181",
+                "zookeeper.4lw.commands.whitelist=*",
+                "paddock.operators=sasl:kafka",
+                "zookeeper.paddock.httpApi=true"
+            })
+    void onlyKafkasScriptAndTheImageRemoveAProtectionOrAddASuperUser(String property) throws Exception {
+        String option = "-D" + property;
+        for (String name : KafkaVariables.NAMES) {
+            JvmPlan plan = new InMemoryHost().with(name + "=" + option).jvmPlan();
+
+            assertThat(plan.given()).isEmpty();
+            assertThat(plan.reports()).containsExactly("-Dpaddock.launcher.unused=" + option.split("=", 2)[0]);
+            assertThat(new Environment(Map.of(name, option), host).systemProperties())
+                    .isEmpty();
+        }
+        host.with("KAFKA_OPTS=" + option);
+        assertThat(host.with("PADDOCK_LAUNCH_KIND=zkserver").jvmPlan().given()).isEmpty();
+        assertThat(host.with("PADDOCK_LAUNCH_KIND=kafka").jvmPlan().given()).contains(option);
+        assertThat(host.with("PADDOCK_LAUNCH_KIND=image").jvmPlan().given()).contains(option);
+    }
+
+    /** Z stands for {@code -Dzookeeper.}. The server's settings are in its file, and then in each of its variables. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            maxCnxns=1 | ZmaxCnxns=2 ZenforceQuota=true | ZenforceQuota=true
+            max_cnxns=1 | ZmaxCnxns=2 | ''
+            ssl.keyStore.location=own.pem | Zssl.keyStore.location=k.jks Zssl.keyStore.type=JKS Zssl.keyStore.password=k Zssl.trustStore.location=t.jks Zssl.protocol=TLSv1.2 | ''
+            ssl.trustStore.location=own.pem | Zssl.trustStore.location=t.jks Zssl.trustStore.password=k | ''
+            ssl.keyStore.location=own.pem | Zclient.secure=true Zssl.trustStore.location=t.jks | ''
+            ssl.keyStore.location=own.jks | Zssl.keyStore.password=k Zssl.trustStore.location=t.jks | Zssl.keyStore.password=k Zssl.trustStore.location=t.jks
+            ssl.keyStore.location=own.jks | Zssl.keyStore.location=own.jks Zssl.keyStore.password=k | Zssl.keyStore.password=k
+            secureClientPort=2281 | Zssl.keyStore.location=k.jks Zssl.clientAuth=need | Zssl.keyStore.location=k.jks Zssl.clientAuth=need
+            maxCnxns=1 | Z4lw.commands.whitelist=ruok,mntr ZskipACL=no | Z4lw.commands.whitelist=ruok,mntr ZskipACL=no
+            """)
+    void kafkasVariablesOnlyFillWhatTheServerLacks(String setting, String options, String filled) throws Exception {
+        String kafkas = "KAFKA_OPTS=" + options.replace("Z", "-Dzookeeper.").replace(' ', '~');
+        String expected = filled.replace("Z", "-Dzookeeper.");
+
+        assertThat(String.join(" ", host.with(kafkas).jvmPlan(setting).given())).isEqualTo(expected);
+        for (String variable : List.of("SERVER_JVMFLAGS", "JVMFLAGS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS")) {
+            String own = "-Dzookeeper." + setting;
+            JvmPlan plan =
+                    new InMemoryHost().with(kafkas + " " + variable + "=" + own).jvmPlan();
+
+            assertThat(String.join(" ", plan.given()).replace(own, "").strip())
+                    .as(variable)
+                    .isEqualTo(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/clients.conf", "/server.conf", "/unreadable.conf"})
+    void theServersOwnJaasFileWins(String jaas) throws Exception {
+        host.file("/clients.conf", "ZkClient { M required; };\nRegistryClient { M required; };")
+                .file("/own.conf", "Server { Own required; };")
+                .with("KAFKA_OPTS=" + JAAS + jaas + "~" + REQUIRED + " SERVER_JVMFLAGS=" + JAAS + "/own.conf");
+
+        assertThat(host.jvmPlan().given()).containsExactly(REQUIRED, JAAS + "/own.conf");
+    }
+
+    @Test
+    void aJaasFileCountsIfItHasTheSectionThatTheServerNames() throws Exception {
+        host.file("/zk.conf", "Zk { M required; };").with("KAFKA_OPTS=" + JAAS + "/zk.conf");
+
+        assertThat(host.jvmPlan("").given()).isEmpty();
+        assertThat(host.jvmPlan("sasl.serverconfig=Zk").given()).containsExactly(JAAS + "/zk.conf");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {JAAS + "client.conf", "@/missing", "@/limits", "\"-Dzookeeper.skipACL=yes\""})
+    void anUnusableOptionThatRequiresNoAuthenticationIsOnlyNamed(String option) throws Exception {
+        JvmPlan plan = host.file("/limits", "-Djute.maxbuffer=4096")
+                .with("KAFKA_OPTS=" + option)
+                .jvmPlan();
+
+        assertThat(plan.given()).isEmpty();
+        assertThat(plan.reports()).containsExactly("-Dpaddock.launcher.unused=" + option.split("=", 2)[0]);
     }
 
     @ParameterizedTest
@@ -126,15 +226,12 @@ final class KafkaOptionsTest {
             value = {
                 REQUIRED
                         + " JVMFLAGS=-Dzookeeper.sessionRequireClientSASLAuth=false | KAFKA_OPTS and JVMFLAGS set -Dzookeeper.session",
-                JAAS + "/server.conf SERVER_JVMFLAGS=" + JAAS
-                        + "/broker.conf | KAFKA_OPTS and SERVER_JVMFLAGS set -Djava.security",
-                JAAS + "client.conf | KAFKA_OPTS names the JAAS file client.conf",
+                REQUIRED + "~" + JAAS + "client.conf | KAFKA_OPTS names the JAAS file client.conf",
                 "-Dzookeeper.sessionRequireClientSASLAuth=false PADDOCK_LAUNCH_EARLIER_KAFKA_OPTS=" + REQUIRED
                         + " | an environment file such as java.env changes",
                 "@/options | KAFKA_OPTS names the file of options @/options",
-                "@/missing | KAFKA_OPTS names the file of options @/missing",
                 "-Xmx1g" + REQUIRED + " | KAFKA_OPTS has a property that Java would not read",
-                "Dzookeeper.skipACL=no | KAFKA_OPTS has a property that Java would not read",
+                "Dzookeeper.skipACL=no PADDOCK_LAUNCH_KIND=kafka | KAFKA_OPTS has a property that Java would not read",
                 "-Da=b~\"" + REQUIRED + "\" | KAFKA_OPTS has a property that Java would not read"
             })
     void aRestrictionThatWouldNotHoldStopsTheStart(String variables, String message) {
