@@ -327,6 +327,95 @@
       </dependencies>
     </profile>
     <profile>
+      <!-- Eclipse and VS Code empty their output directories, and write class files even for sources with errors. -->
+      <id>eclipse</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <build>
+        <directory>${project.basedir}/target/eclipse</directory>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <!-- No real plugin. Eclipse would copy the jars of our modules, which it never builds. -->
+              <groupId>org.eclipse.m2e</groupId>
+              <artifactId>lifecycle-mapping</artifactId>
+              <version>1.0.0</version>
+              <configuration>
+                <lifecycleMappingMetadata>
+                  <pluginExecutions>
+                    <pluginExecution>
+                      <pluginExecutionFilter>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <versionRange>[0,)</versionRange>
+                        <goals>
+                          <goal>copy-dependencies</goal>
+                        </goals>
+                      </pluginExecutionFilter>
+                      <action>
+                        <ignore />
+                      </action>
+                    </pluginExecution>
+                  </pluginExecutions>
+                </lifecycleMappingMetadata>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- They see a class without a source only in a library, so they get the output of BuildRatis as one. -->
+      <id>eclipse-ratis</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+        <file>
+          <exists>${basedir}/../raft/ratis/target/relocated-ratis.jar</exists>
+        </file>
+      </activation>
+      <properties>
+        <relocated.jar>${project.basedir}/../raft/ratis/target/relocated-ratis.jar</relocated.jar>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.paddock</groupId>
+          <artifactId>relocated-ratis</artifactId>
+          <version>${ratis.version}</version>
+          <scope>system</scope>
+          <systemPath>${relocated.jar}</systemPath>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- The same for the modules one level deeper: Eclipse has no property for the top directory. -->
+      <id>eclipse-ratis-nested</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+        <file>
+          <exists>${basedir}/../../raft/ratis/target/relocated-ratis.jar</exists>
+        </file>
+      </activation>
+      <properties>
+        <relocated.jar>${project.basedir}/../../raft/ratis/target/relocated-ratis.jar</relocated.jar>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.paddock</groupId>
+          <artifactId>relocated-ratis</artifactId>
+          <version>${ratis.version}</version>
+          <scope>system</scope>
+          <systemPath>${relocated.jar}</systemPath>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <!-- For the start scripts: compiles no tests. -->
       <id>unchecked</id>
       <activation>

@@ -50,6 +50,7 @@
         <version>3.5.0</version>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>ratis</id>
             <phase>process-resources</phase>
             <goals>
@@ -60,6 +61,7 @@
               <arguments>
                 <argument>${project.basedir}/changes.txt</argument>
                 <argument>${project.build.outputDirectory}</argument>
+                <argument>${project.build.directory}/relocated-ratis.jar</argument>
               </arguments>
               <includeProjectDependencies>false</includeProjectDependencies>
               <includePluginDependencies>true</includePluginDependencies>

@@ -1,5 +1,6 @@
 package io.paddock.ratis.build;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
@@ -7,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.LocalDateTime;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -15,6 +17,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -26,33 +32,39 @@ import org.objectweb.asm.commons.ClassRemapper;
  * <p>Upstream's jars are on this program's class path. It keeps only what the roots refer to.
  */
 public final class BuildRatis {
+    private static final LocalDateTime ENTRY_TIME = LocalDateTime.of(2026, 1, 1, 0, 0);
+
     private final Changes changes;
-    private final Path target;
     private final Set<String> seen = new HashSet<>();
     private final Deque<String> waiting = new ArrayDeque<>();
 
-    private BuildRatis(Changes changes, Path target) {
+    private BuildRatis(Changes changes) {
         this.changes = changes;
-        this.target = target;
     }
 
-    /** The file with the {@link Changes}, and the folder to write to. */
+    /** The file with the {@link Changes}, the directory to write to, and a jar that gets the same files for an IDE. */
     public static void main(String[] arguments) throws IOException {
         Changes changes = Changes.read(Path.of(arguments[0]));
-        new BuildRatis(changes, Path.of(arguments[1])).run();
+        Map<String, byte[]> files = new BuildRatis(changes).files();
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
+            write(Path.of(arguments[1], file.getKey()), file.getValue());
+        }
+        write(Path.of(arguments[2]), jarOf(files));
     }
 
-    private void run() throws IOException {
+    private Map<String, byte[]> files() throws IOException {
+        Map<String, byte[]> files = new TreeMap<>();
         checkOriginals();
         changes.roots().forEach(this::need);
         while (!waiting.isEmpty()) {
             String name = waiting.remove();
-            write(RelocatedNames.relocated(name) + ".class", changed(name));
+            files.put(RelocatedNames.relocated(name) + ".class", changed(name));
         }
         checkReached();
         for (Changes.CopiedFile file : changes.files()) {
-            write(file.target(), contents(file));
+            files.put(file.target(), contents(file));
         }
+        return files;
     }
 
     /** A change was made for one text of the class, which has to be read again when it is another. */
@@ -127,9 +139,23 @@ public final class BuildRatis {
         return writer.toByteArray();
     }
 
+    /** The same files give the same bytes, so that a build without changes makes no IDE compile again. */
+    private static byte[] jarOf(Map<String, byte[]> files) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream jar = new ZipOutputStream(bytes)) {
+            jar.setLevel(Deflater.NO_COMPRESSION);
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                ZipEntry entry = new ZipEntry(file.getKey());
+                entry.setTimeLocal(ENTRY_TIME);
+                jar.putNextEntry(entry);
+                jar.write(file.getValue());
+            }
+        }
+        return bytes.toByteArray();
+    }
+
     /** Leaves a file alone that is as it should be: the compiler would take all for new. */
-    private void write(String name, byte[] bytes) throws IOException {
-        Path file = target.resolve(name);
+    private static void write(Path file, byte[] bytes) throws IOException {
         if (Files.exists(file) && Arrays.equals(Files.readAllBytes(file), bytes)) {
             return;
         }

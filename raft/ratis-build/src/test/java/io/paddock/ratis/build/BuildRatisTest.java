@@ -27,8 +27,11 @@ final class BuildRatisTest {
 
     private void build(String... lines) throws IOException {
         Path changes = Files.write(directory.resolve("changes.txt"), List.of(lines));
-        BuildRatis.main(
-                new String[] {changes.toString(), directory.resolve("classes").toString()});
+        BuildRatis.main(new String[] {
+            changes.toString(),
+            directory.resolve("classes").toString(),
+            directory.resolve("ratis.jar").toString()
+        });
     }
 
     @Test
