@@ -268,8 +268,13 @@ public final class Main {
 
     /** Ends the process at once, so that it writes nothing more. */
     private void halt(String reason, Throwable cause) {
-        String explained = Printable.of(reason + ": " + SystemErrors.explain(cause));
-        log.error("this server stops at once: {}", explained, cause);
-        processEnd.halt(EXIT_FATAL, Optional.of(explained), Optional.of("Paddock stops at once: " + explained));
+        try {
+            String explained = Printable.of(reason + ": " + SystemErrors.explain(cause));
+            log.error("this server stops at once: {}", explained, cause);
+            processEnd.halt(EXIT_FATAL, Optional.of(explained), Optional.of("Paddock stops at once: " + explained));
+        } finally {
+            // The message may fail for the same reason, such as a class that cannot be loaded.
+            Runtime.getRuntime().halt(EXIT_FATAL);
+        }
     }
 }
