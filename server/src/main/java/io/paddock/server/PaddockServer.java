@@ -49,6 +49,7 @@ import io.paddock.server.http.api.CommandBackend;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.LoopPulse;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.RestartHandler;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.audit.AuditLog;
@@ -98,7 +99,7 @@ public final class PaddockServer implements AutoCloseable {
     private final DataDirectory data;
     private final TakeoverFiles takeover;
     private final AtomicBoolean hasServed = new AtomicBoolean();
-    private final AtomicBoolean isTidying = new AtomicBoolean();
+
     private final KeyFiles keys = new KeyFiles();
     private final OperatorLogins operatorLogins;
     private final ServerStatistics statistics;
@@ -217,7 +218,7 @@ public final class PaddockServer implements AutoCloseable {
         List<ClientPort> clients = ClientPorts.of(config.clientPort(), keys, threads.handshakes());
         AccessPolicy access = AccessPolicyFactory.policy(config, statistics).withSecret(operatorLogins);
         ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, EnvironmentListing::ofThisProcess);
-        OperatorPorts operators = new OperatorPorts(config, words, threads.loops(), fatal, threads.handshakes());
+        OperatorPorts operators = new OperatorPorts(config, words, threads.loops(), threads.handshakes());
         scope.own(Part.OPERATOR_PORTS, operators::close);
         operators.open(keys).ifPresent(host.listener()::consoleAt);
         return new Ports(operators, clients, access, words);
@@ -440,24 +441,17 @@ public final class PaddockServer implements AutoCloseable {
                 replication.batcher()::move,
                 () -> keys.follow(threads.files()),
                 () -> divergence.compareIfDue(config.periods().digests()),
-                gate::logRefusals,
+                OptionalWork.of("log rejected requests", gate::logRefusals),
                 this::replaceSecretIfDue,
-                listeners.services().backups()::runIfDue));
+                OptionalWork.of("begin a backup", listeners.services().backups()::runIfDue)));
         timer.every(config.sessions().checkPeriodMs(config.ensemble().tickTimeMs()), replication::checkSessions);
         timer.every(EventLoops.CHECK_MS, () -> replication.checkClientLoops(threads.loops()));
         if (config.admin().hasJmx()) {
-            timer.everySecond(() -> threads.files().execute(ports.operators()::updateBeans));
+            timer.everySecond(() -> ports.operators().updateBeans(threads.files()));
         }
         timer.everySecond(() -> ports.operators().retry(threads.files()));
         StaleFiles stale = new StaleFiles(ZooKeeperFolders.of(data));
-        timer.everySecond(() -> {
-            if (isTidying.compareAndSet(false, true)) {
-                threads.files().execute(() -> {
-                    stale.removeEmptyDirectories();
-                    isTidying.set(false);
-                });
-            }
-        });
+        timer.everySecond(OptionalWork.in(threads.files(), "remove an empty version-2", stale::removeEmptyDirectories));
         timer.every(config.periods().marks().toMillis(), ensemble::raiseMarks);
         timer.everySecond(() -> ensemble.followFiles(threads.files()));
         timer.every(replication.unused().periodMs(), replication.unused()::remove);
@@ -505,7 +499,7 @@ public final class PaddockServer implements AutoCloseable {
 
     /** A server that has a leader has its log too, or gets it. */
     private void endTakeover() {
-        threads.files().execute(() -> {
+        new OptionalWork("remove the files of the migration").runIn(threads.files(), () -> {
             try {
                 takeover.end();
             } catch (IOException failed) {

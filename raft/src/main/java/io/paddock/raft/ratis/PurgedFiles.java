@@ -1,6 +1,7 @@
 package io.paddock.raft.ratis;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -13,6 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The closed files of a log, held open while Ratis purges it.
@@ -21,6 +24,7 @@ import java.util.stream.Stream;
  * after each snapshot. A file that is open only loses its name there, and is freed by who closes it, here.
  */
 public final class PurgedFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(PurgedFiles.class);
 
     /** Ratis' names for files that no entry is added to any more, with the first and the last index. */
     private static final Pattern CLOSED = Pattern.compile("log_\\d+-(\\d+)");
@@ -36,11 +40,7 @@ public final class PurgedFiles {
         this.files = files;
     }
 
-    /**
-     * Opens those that are in {@code directory} now.
-     *
-     * @throws IOException when that fails, other than by their being deleted meanwhile; none is open then
-     */
+    /** Opens those that are in {@code directory} now. Holds none if that fails, because this only saves time. */
     public static PurgedFiles hold(Path directory) throws IOException {
         PurgedFiles held = new PurgedFiles(new ArrayList<>());
         try (Stream<Path> all = Files.list(directory)) {
@@ -51,9 +51,12 @@ public final class PurgedFiles {
                 }
             }
             return held;
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             held.close();
-            throw e;
+            LOG.warn(
+                    "cannot hold the files of the log open during its purge, so writes may pause briefly: {}",
+                    e.toString());
+            return new PurgedFiles(List.of());
         }
     }
 

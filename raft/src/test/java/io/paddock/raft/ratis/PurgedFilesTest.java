@@ -1,6 +1,7 @@
 package io.paddock.raft.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +13,14 @@ final class PurgedFilesTest {
 
     @TempDir
     private Path directory;
+
+    @Test
+    void aFileThatCannotBeOpenedDoesNotFailTheSnapshot() throws Exception {
+        Path loop = directory.resolve("log_0-9");
+        Files.createSymbolicLink(loop, loop);
+
+        assertThatCode(() -> PurgedFiles.hold(directory).release(9)).doesNotThrowAnyException();
+    }
 
     @Test
     void theWaitEndsWhenThePurgedFilesAreDeleted() throws Exception {

@@ -56,6 +56,7 @@ import io.paddock.server.metrics.RequestSamples;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.NamedThreads;
 import io.paddock.server.process.OnDemandThreads;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.audit.AuditLog;
@@ -164,7 +165,7 @@ public final class OperatorServices implements AutoCloseable {
                 1,
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
-                new NamedThreads("restore", fatal),
+                OptionalWork.threads("restore", "verify an uploaded backup"),
                 new ThreadPoolExecutor.DiscardPolicy());
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
         this.measuring = OnDemandThreads.atMost(1, new NamedThreads("statistics", fatal));
@@ -230,7 +231,10 @@ public final class OperatorServices implements AutoCloseable {
             }
             replication.trial().discardUnused(System.nanoTime());
         };
-        threads.timer().every(IDLE_SNAPSHOTS_MS, () -> threads.worker().execute(cleanUp));
+        threads.timer()
+                .every(
+                        IDLE_SNAPSHOTS_MS,
+                        OptionalWork.in(threads.worker(), "discard unused backups and uploads", cleanUp));
         new LimitLoader(published, connections, rights::isNamed, threads.timer(), limits).start();
         return new Operations(
                 rights::check,
@@ -372,7 +376,7 @@ public final class OperatorServices implements AutoCloseable {
                 reports,
                 () -> LimitReport.of(published, inquiries),
                 rights));
-        timer.everySecond(load::collect);
+        timer.everySecond(OptionalWork.of("measure the load", load::collect));
         watchHealth(health, figures, timer);
         timer.everySecond(earlierRule::share);
         disks.start();
@@ -381,14 +385,14 @@ public final class OperatorServices implements AutoCloseable {
 
     private void watchHealth(HealthMonitor health, ServerFigures figures, ServerTimer timer) {
         BooleanSupplier isDue = replication.idleness().slowedTo(HealthMonitor.IDLE_PERIOD);
-        timer.every(HealthMonitor.PERIOD_MS, () -> {
+        timer.every(HealthMonitor.PERIOD_MS, OptionalWork.of("collect statistics", () -> {
             if (isDue.getAsBoolean()) {
                 health.checkIn(monitoring);
             } else {
                 // An operator may ask another server, which gets the last statistics of this one.
                 figures.refresh();
             }
-        });
+        }));
     }
 
     /** Gives up an unfinished backup and the verification of a restore, and waits until their files are deleted. */

@@ -288,7 +288,7 @@ public final class ServerGate implements ClientGate {
             out.flush();
         } catch (ClientGoneException gone) {
             LOG.debug("stopped answering {}: {}", word, gone.getMessage());
-        } catch (IOException | RuntimeException fault) {
+        } catch (IOException | RuntimeException | Error fault) {
             LOG.error("unexpected failure while answering {}", word, fault);
         }
     }

@@ -17,6 +17,7 @@ import io.paddock.server.ensemble.reconfig.ListedServers;
 import io.paddock.server.ensemble.reconfig.ReconfigCoordinator;
 import io.paddock.server.ensemble.replica.FormatAgreement;
 import io.paddock.server.ensemble.replica.Leadership;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.WriteBatcher;
@@ -53,7 +54,7 @@ public final class EnsembleDuties {
     private final StopWait stopWait;
     private final FormatAgreement formats;
     private final BooleanSupplier areFormatsDue;
-    private final AtomicBoolean isReadingFiles = new AtomicBoolean();
+    private final OptionalWork files = new OptionalWork("follow the file with the server.N lines");
     private final AtomicBoolean isRunning = new AtomicBoolean();
     private long markedZxid;
 
@@ -124,13 +125,12 @@ public final class EnsembleDuties {
 
     /** Reads or writes the file with the {@code server.N} lines in another thread. On every server, once a second. */
     public void followFiles(Executor disk) {
-        if (!isStandalone && isReadingFiles.compareAndSet(false, true)) {
-            disk.execute(() -> {
+        if (!isStandalone) {
+            files.runIn(disk, () -> {
                 listedFile.follow(raft);
                 if (leadership.role() != Leadership.ServingRole.ALONE) {
                     dynamicFile.update();
                 }
-                isReadingFiles.set(false);
             });
         }
     }

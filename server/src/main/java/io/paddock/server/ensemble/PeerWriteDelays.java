@@ -7,6 +7,7 @@ import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.Stat;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.pipeline.EnsembleDelay;
 import io.paddock.server.request.state.PublishedState;
@@ -48,6 +49,7 @@ public final class PeerWriteDelays implements EnsembleDelay {
 
     private final AtomicLong unaskedBytes = new AtomicLong();
     private final AtomicBoolean isInRound = new AtomicBoolean();
+    private final OptionalWork asking = new OptionalWork("measure the write delay of the ensemble");
     private volatile double msPerByte;
 
     /** Asks nobody before the first writes. */
@@ -89,8 +91,19 @@ public final class PeerWriteDelays implements EnsembleDelay {
 
     private void beginRound() {
         if (!isInRound.get() && isInRound.compareAndSet(false, true)) {
-            timer.laterOrHalt(0, this::ask);
+            later(0, this::ask);
         }
+    }
+
+    /** After a failure, only the delay of this server's own store applies until the next round. */
+    private void later(long delayNanos, Runnable step) {
+        timer.laterOrHalt(delayNanos, () -> {
+            if (!asking.run(step)) {
+                msPerByte = 0;
+                others.clear();
+                isInRound.set(false);
+            }
+        });
     }
 
     private void ask() {
@@ -104,7 +117,7 @@ public final class PeerWriteDelays implements EnsembleDelay {
                 }
             }
         }
-        timer.laterOrHalt(TimeUnit.MILLISECONDS.toNanos(ROUND_MS), this::endRound);
+        later(TimeUnit.MILLISECONDS.toNanos(ROUND_MS), this::endRound);
     }
 
     private void endRound() {
@@ -155,7 +168,7 @@ public final class PeerWriteDelays implements EnsembleDelay {
             CompletionStage<Void> unused = peers.status(id)
                     .thenApply(PeerWriteDelays::delayIn)
                     .exceptionally(unreachable -> OptionalLong.empty())
-                    .thenAccept(delay -> timer.laterOrHalt(0, () -> answered(delay)));
+                    .thenAccept(delay -> later(0, () -> answered(delay)));
         }
 
         private void answered(OptionalLong delay) {

@@ -1,6 +1,5 @@
 package io.paddock.server.http;
 
-import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.Overview;
 import io.paddock.server.admin.monitor.AdminPages;
 import io.paddock.server.admin.monitor.EnvironmentListing;
@@ -32,8 +31,8 @@ import io.paddock.server.http.transport.Site;
 import io.paddock.server.http.transport.SiteService;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.EventLoops;
-import io.paddock.server.process.NamedThreads;
 import io.paddock.server.process.OnDemandThreads;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.ProcessLimits;
 import io.paddock.server.process.SocketBudget;
 import io.paddock.server.process.SystemErrors;
@@ -84,31 +83,32 @@ public final class OperatorPorts implements AutoCloseable {
     /** The ports that were in use. A thread removes a port before it tries to open it. */
     private final Queue<Wanted> closed = new ConcurrentLinkedQueue<>();
 
+    private final OptionalWork reopening = new OptionalWork("open an HTTP port");
+    private final OptionalWork registering = new OptionalWork("register the management beans for JMX");
+
     private volatile boolean hasEnded;
     private volatile Optional<ManagementBeans> beans = Optional.empty();
 
     private record Wanted(ClientPort port, String what, HttpService service) {}
 
     /** Creates the ports without opening them. */
-    public OperatorPorts(
-            ServerConfig config,
-            ProcessFourLetterCommands words,
-            EventLoops loops,
-            FatalHandler fatal,
-            Executor handshakes) {
+    public OperatorPorts(ServerConfig config, ProcessFourLetterCommands words, EventLoops loops, Executor handshakes) {
+
         this.settings = config.admin();
         this.configuredHosts = hostsIn(config);
-        this.apiThreads = OnDemandThreads.atMost(HttpApi.THREADS, new NamedThreads("http-api", fatal));
+        this.apiThreads = OnDemandThreads.atMost(
+                HttpApi.THREADS, OptionalWork.threads("http-api", "answer a request of the HTTP API"));
         this.api = settings.server().servesApi()
                 ? Optional.of(new HttpApi(
                         apiThreads,
                         config.limits().frameBytesMax(),
                         config.changeFeed().readersMax()))
                 : Optional.empty();
-        this.operatorCommands = new OperatorCommands(config, new NamedThreads("admin-command", fatal));
+        this.operatorCommands = new OperatorCommands(
+                config, OptionalWork.threads("admin-command", "answer a command on the admin port"));
         this.loops = loops;
         // No client waits for a page, and only one at a time takes memory.
-        this.answering = OnDemandThreads.atMost(1, new NamedThreads("operators", fatal));
+        this.answering = OnDemandThreads.atMost(1, OptionalWork.threads("operators", "answer a request for a page"));
         this.handshakes = handshakes;
         this.words = words;
         pages.add((status, statistics) -> health.serve(status));
@@ -203,11 +203,14 @@ public final class OperatorPorts implements AutoCloseable {
 
     /** Tries the ports that were in use again. At a cutover, ZooKeeper releases them after its client port. Any thread. */
     public void retry(Executor thread) {
+        if (!closed.isEmpty()) {
+            reopening.runIn(thread, this::retryAll);
+        }
+    }
+
+    private void retryAll() {
         for (int left = closed.size(); left > 0 && !hasEnded; left--) {
-            Wanted wanted = closed.poll();
-            if (wanted != null) {
-                thread.execute(() -> retry(wanted));
-            }
+            retry(closed.remove());
         }
     }
 
@@ -280,14 +283,15 @@ public final class OperatorPorts implements AutoCloseable {
     public void serve(ServerStatus status, ServerStatistics statistics) {
         pages.forEach(page -> page.accept(status, statistics));
         if (settings.hasJmx()) {
-            beans = Optional.of(new ManagementBeans(status, statistics, ManagementFactory.getPlatformMBeanServer()));
-            updateBeans();
+            beans = registering.get(
+                    () -> new ManagementBeans(status, statistics, ManagementFactory.getPlatformMBeanServer()));
+            updateBeans(Runnable::run);
         }
     }
 
-    /** Adapts the management beans to the role of this server. Any thread; may wait for the disk. */
-    public void updateBeans() {
-        beans.ifPresent(ManagementBeans::update);
+    /** Adapts the management beans to the role of this server, in a thread that may wait for the disk. Any thread. */
+    public void updateBeans(Executor thread) {
+        beans.ifPresent(registered -> registering.runIn(thread, registered::update));
     }
 
     @Override

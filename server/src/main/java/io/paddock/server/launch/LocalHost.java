@@ -125,9 +125,14 @@ final class LocalHost implements Host {
 
     @Override
     public long memoryBytes() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
-                ? system.getTotalMemorySize()
-                : Long.MAX_VALUE;
+        try {
+            return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                    ? system.getTotalMemorySize()
+                    : Long.MAX_VALUE;
+        } catch (RuntimeException | Error unknown) {
+            // Java fails with some cgroups. The caller reads their limits too, and the server logs the failure.
+            return Long.MAX_VALUE;
+        }
     }
 
     @Override

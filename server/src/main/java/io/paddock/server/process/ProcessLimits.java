@@ -4,9 +4,11 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.OperatingSystemMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The limits that the operating system sets for this process.
@@ -39,20 +41,34 @@ public record ProcessLimits(long fileDescriptors, long openAtStart, long threads
     private static final Path CONTAINER_LIMIT = Path.of("/sys/fs/cgroup/pids.max");
     private static final Path SYSTEM_LIMITS = Path.of("/proc/self/limits");
     private static final String THREADS = "Max processes";
+    private static final String FILES = "Max open files";
+
+    /** Java's beans fail without {@code /proc}, without a free descriptor, and with some cgroups. */
+    private static final OptionalWork READING = new OptionalWork("read the limits of this process from Java");
 
     /** Returns the current limits of this process. */
     public static ProcessLimits ofThisProcess() {
-        long most = UNLIMITED;
-        long open = 0;
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix) {
-            most = unix.getMaxFileDescriptorCount();
-            open = unix.getOpenFileDescriptorCount();
-        }
-        long threads = Math.min(
-                firstNumber(text(CONTAINER_LIMIT).orElse("")),
-                text(SYSTEM_LIMITS).map(ProcessLimits::threadsIn).orElse(UNLIMITED));
+        return of(
+                ManagementFactory::getOperatingSystemMXBean, text(SYSTEM_LIMITS).orElse(""));
+    }
+
+    /** @param limits the kernel's table, which also replaces a bean that fails */
+    static ProcessLimits of(Supplier<OperatingSystemMXBean> system, String limits) {
+        long most = READING.get(() -> system.get() instanceof UnixOperatingSystemMXBean unix
+                        ? unix.getMaxFileDescriptorCount()
+                        : UNLIMITED)
+                .orElseGet(() -> limitIn(limits, FILES));
+        long open = READING.get(() ->
+                        system.get() instanceof UnixOperatingSystemMXBean unix ? unix.getOpenFileDescriptorCount() : 0L)
+                .orElse(0L);
+        long threads = Math.min(firstNumber(text(CONTAINER_LIMIT).orElse("")), threadsIn(limits));
+        long heap = Runtime.getRuntime().maxMemory();
         return new ProcessLimits(
-                most > 0 ? most : UNLIMITED, open, threads, Runtime.getRuntime().maxMemory(), directBytesMax());
+                most > 0 ? most : UNLIMITED,
+                open,
+                threads,
+                heap,
+                READING.get(ProcessLimits::directBytesMax).orElse(heap));
     }
 
     /** Equals the maximum heap unless a flag sets it. */
@@ -72,9 +88,13 @@ public record ProcessLimits(long fileDescriptors, long openAtStart, long threads
     }
 
     static long threadsIn(String limits) {
+        return limitIn(limits, THREADS);
+    }
+
+    private static long limitIn(String limits, String name) {
         return limits.lines()
-                .filter(line -> line.startsWith(THREADS))
-                .mapToLong(line -> firstNumber(line.substring(THREADS.length())))
+                .filter(line -> line.startsWith(name))
+                .mapToLong(line -> firstNumber(line.substring(name.length())))
                 .findFirst()
                 .orElse(UNLIMITED);
     }

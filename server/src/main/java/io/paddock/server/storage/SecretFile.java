@@ -2,6 +2,7 @@ package io.paddock.server.storage;
 
 import io.paddock.clients.OperatorSecret;
 import io.paddock.raft.DurableFiles;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.SystemErrors;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,7 +13,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +24,7 @@ public final class SecretFile {
 
     private final Path file;
     private final Supplier<String> nextText;
-    private final AtomicBoolean isWriting = new AtomicBoolean();
+    private final OptionalWork replacing = new OptionalWork("replace the password in " + OperatorSecret.NAME);
 
     /** @param nextText returns the contents with a new password, always of the same length */
     public SecretFile(Path file, Supplier<String> nextText) {
@@ -32,8 +32,8 @@ public final class SecretFile {
         this.nextText = nextText;
     }
 
-    /** Writes a new password. A reader finds the previous one or this one. */
-    public void replace() throws IOException {
+    /** Writes a new password. A reader finds the previous one or this one. A failure causes a warning. */
+    public void replace() {
         byte[] text = nextText.get().getBytes(StandardCharsets.UTF_8);
         Path fresh = file.resolveSibling(OperatorSecret.NAME + ".tmp");
         try {
@@ -48,27 +48,17 @@ public final class SecretFile {
     }
 
     /** This needs no space, and a full disk is when an operator needs the password. */
-    private void overwrite(byte[] text, IOException reason) throws IOException {
+    private void overwrite(byte[] text, IOException reason) {
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
             out.write(text);
         } catch (IOException failed) {
             reason.addSuppressed(failed);
-            throw reason;
+            LOG.warn("cannot write {}: {}", file, SystemErrors.explain(reason));
         }
     }
 
     /** Does the same in a thread that may wait for the disk, unless the last call still waits. */
     public void replaceIn(Executor threads) {
-        if (isWriting.compareAndSet(false, true)) {
-            threads.execute(() -> {
-                try {
-                    replace();
-                } catch (IOException failed) {
-                    LOG.warn("cannot write {}: {}", file, SystemErrors.explain(failed));
-                } finally {
-                    isWriting.set(false);
-                }
-            });
-        }
+        replacing.runIn(threads, this::replace);
     }
 }

@@ -22,6 +22,7 @@ import io.paddock.server.process.ProcessLimits;
 import io.paddock.server.process.SocketBudget;
 import io.paddock.server.request.pipeline.OneServer;
 import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.FourLetterCommand;
 import io.paddock.server.request.wire.OpCode;
 import io.paddock.server.request.wire.RequestWriter;
 import io.paddock.server.request.write.ServerRequester;
@@ -95,6 +96,21 @@ class ServerGateTest {
     @AfterEach
     void close() throws InterruptedException {
         server.close();
+    }
+
+    /** Java throws this error if it lacks a file descriptor to count the others. */
+    @Test
+    void anErrorInAFourLetterCommandEndsOnlyItsConnection() {
+        gate.answerFourLetterCommandsWith((command, argument, out) -> {
+            throw new InternalError("expected by a test");
+        });
+        ClientConnection connection = new ClientConnection(gate);
+        EmbeddedChannel channel = new EmbeddedChannel(connection);
+
+        gate.answerFourLetterCommand(FourLetterCommand.MNTR, 0, connection);
+        channel.runPendingTasks();
+
+        assertThat(channel.isOpen()).isFalse();
     }
 
     @Test

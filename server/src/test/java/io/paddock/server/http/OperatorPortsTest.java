@@ -3,7 +3,6 @@ package io.paddock.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.FreePorts;
-import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.monitor.EnvironmentListing;
 import io.paddock.server.admin.monitor.ObservedServer;
 import io.paddock.server.admin.monitor.ProcessFourLetterCommands;
@@ -11,6 +10,8 @@ import io.paddock.server.config.ConfigFixture;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.EventLoops;
+import io.paddock.server.process.LogRecorder;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.security.tls.KeyFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +24,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerDelegate;
+import javax.management.NotificationListener;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,9 +34,28 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class OperatorPortsTest {
 
-    private static final FatalHandler HALT = (reason, cause) -> {
-        throw new AssertionError(reason, cause);
-    };
+    @Test
+    void aFailureOfJmxDoesNotFailTheStart() throws Exception {
+        ObjectName bean = new ObjectName("org.apache.ZooKeeperService:name0=StandaloneServer_port42181");
+        ServerConfig config = new ConfigFixture()
+                .property("com.sun.management.jmxremote.port", "9010")
+                .parseMore("")
+                .config();
+        MBeanServer registry = ManagementFactory.getPlatformMBeanServer();
+        NotificationListener brokenAgent = (notification, unused) -> {
+            throw new NoClassDefFoundError("expected by a test");
+        };
+        registry.addNotificationListener(MBeanServerDelegate.DELEGATE_NAME, brokenAgent, null, null);
+
+        try (LogRecorder log = LogRecorder.of(OptionalWork.class)) {
+            isRegisteredWhileServing(config, bean);
+
+            assertThat(log.texts()).singleElement().asString().contains("cannot register the management beans");
+        } finally {
+            registry.removeNotificationListener(MBeanServerDelegate.DELEGATE_NAME, brokenAgent);
+            registry.unregisterMBean(bean);
+        }
+    }
 
     @Test
     void managementBeansExistOnlyIfJavasSettingsRequestThem() throws Exception {
@@ -52,7 +75,7 @@ class OperatorPortsTest {
     private static boolean isRegisteredWhileServing(ServerConfig config, ObjectName bean) throws Exception {
         ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, Map::of);
         try (EventLoops loops = EventLoops.start(1);
-                OperatorPorts ports = new OperatorPorts(config, words, loops, HALT, Runnable::run)) {
+                OperatorPorts ports = new OperatorPorts(config, words, loops, Runnable::run)) {
             ports.serve(new ObservedServer(ObservedServer.STANDALONE), new ServerStatistics());
             return ManagementFactory.getPlatformMBeanServer().isRegistered(bean);
         }
@@ -69,7 +92,7 @@ class OperatorPortsTest {
                 config, () -> Map.of("made.by", Thread.currentThread().getName()));
 
         try (EventLoops loops = EventLoops.start(1);
-                OperatorPorts ports = new OperatorPorts(config, words, loops, HALT, Runnable::run)) {
+                OperatorPorts ports = new OperatorPorts(config, words, loops, Runnable::run)) {
             ports.open(new KeyFiles());
             URI page = URI.create("http://127.0.0.1:" + port + "/commands/environment");
             for (int i = 0; i < 3; i++) {
@@ -91,7 +114,7 @@ class OperatorPortsTest {
 
         try (EventLoops loops = EventLoops.start(1);
                 OperatorPorts ports = new OperatorPorts(
-                        config, new ProcessFourLetterCommands(config, Map::of), loops, HALT, Runnable::run)) {
+                        config, new ProcessFourLetterCommands(config, Map::of), loops, Runnable::run)) {
             ports.open(new KeyFiles());
             for (String path : List.of("/", "/commands/environment", "/v1/openapi.json")) {
                 assertThat(asBrowser(port, path, "other.example")).contains(" 403 ", "paddock.httpHosts");
@@ -111,8 +134,8 @@ class OperatorPortsTest {
         ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, Map::of);
 
         try (EventLoops loops = EventLoops.start(1);
-                OperatorPorts first = new OperatorPorts(config, words, loops, HALT, Runnable::run);
-                OperatorPorts second = new OperatorPorts(config, words, loops, HALT, Runnable::run)) {
+                OperatorPorts first = new OperatorPorts(config, words, loops, Runnable::run);
+                OperatorPorts second = new OperatorPorts(config, words, loops, Runnable::run)) {
             assertThat(first.open(new KeyFiles())).contains("http://127.0.0.1:" + port + "/");
             assertThat(second.open(new KeyFiles())).isEmpty();
         }
@@ -127,7 +150,7 @@ class OperatorPortsTest {
         ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, Map::of);
 
         try (EventLoops loops = EventLoops.start(1);
-                OperatorPorts ports = new OperatorPorts(config, words, loops, HALT, Runnable::run)) {
+                OperatorPorts ports = new OperatorPorts(config, words, loops, Runnable::run)) {
             try (ServerSocket zooKeeper = new ServerSocket()) {
                 zooKeeper.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
                 ports.open(new KeyFiles());
@@ -151,7 +174,7 @@ class OperatorPortsTest {
 
         try (EventLoops loops = EventLoops.start(1);
                 OperatorPorts ports = new OperatorPorts(
-                        config, new ProcessFourLetterCommands(config, Map::of), loops, HALT, Runnable::run)) {
+                        config, new ProcessFourLetterCommands(config, Map::of), loops, Runnable::run)) {
             ports.open(new KeyFiles());
             for (String name : List.of("dump", "watches", "wchc", "watches_by_path", "wchp")) {
                 assertThat(asBrowser(port, "/commands/" + name, "localhost")).startsWith("HTTP/1.1 " + status);

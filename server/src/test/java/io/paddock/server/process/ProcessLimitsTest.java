@@ -31,6 +31,18 @@ class ProcessLimitsTest {
     }
 
     @Test
+    void theKernelsTableReplacesABeanThatFails() {
+        ProcessLimits limits = ProcessLimits.of(
+                () -> {
+                    throw new InternalError("expected by a test");
+                },
+                "Max processes   700   700   processes\nMax open files   1024   4096   files\n");
+
+        assertThat(limits.fileDescriptors()).isEqualTo(1024);
+        assertThat(limits.connectionsMax() + limits.storeFilesMax()).isLessThan(1024);
+    }
+
+    @Test
     void withoutALimitNoConnectionIsRefused() {
         ProcessLimits limits = new ProcessLimits(ProcessLimits.UNLIMITED, 0, ProcessLimits.UNLIMITED, HEAP, HEAP);
 

@@ -2,6 +2,7 @@ package io.paddock.server.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.process.LogRecorder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,18 @@ final class SecretFileTest {
 
     private SecretFile secret(Path file) {
         return new SecretFile(file, () -> "password " + passwords.incrementAndGet());
+    }
+
+    @Test
+    void aFileThatCannotBeWrittenCausesOnlyAWarning(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("operator-secret");
+        Files.createDirectories(file.resolve("obstacle"));
+
+        try (LogRecorder log = LogRecorder.of(SecretFile.class)) {
+            secret(file).replace();
+
+            assertThat(log.texts()).singleElement().asString().startsWith("cannot write " + file);
+        }
     }
 
     @Test

@@ -21,7 +21,6 @@ import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.past.PastKeeper;
 import io.paddock.session.Owner;
 import io.paddock.store.StateStore;
-import io.paddock.store.StoreException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -128,7 +127,7 @@ public final class DiskGuard implements AutoCloseable {
             if (!isStoreCorrupt.getAsBoolean()) {
                 retention.skipDowntime(measure());
             }
-        } catch (IOException | StoreException failed) {
+        } catch (IOException | RuntimeException failed) {
             LOG.warn("cannot {} disk space, and will try again: {}", "free", SystemErrors.explain(failed));
         }
     }
@@ -171,7 +170,7 @@ public final class DiskGuard implements AutoCloseable {
                 try {
                     pauseMs = round.run(measure());
                     hasFailed = false;
-                } catch (IOException | StoreException failed) {
+                } catch (IOException | RuntimeException failed) {
                     if (!hasFailed && stop.getCount() > 0) {
                         LOG.warn("cannot {} disk space, and will try again: {}", verb, SystemErrors.explain(failed));
                     }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.server.admin.operations.OperatorRights;
 import io.paddock.server.admin.status.MemberFigures;
 import io.paddock.server.ensemble.admission.Admission;
+import io.paddock.server.process.OptionalWork;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -33,7 +33,7 @@ public final class HealthMonitor {
     private final IntSupplier limits;
     private final OperatorRights rights;
     private final Supplier<Optional<String>> noSpace;
-    private final AtomicBoolean isChecking = new AtomicBoolean();
+    private final OptionalWork checking = new OptionalWork("check the health of the ensemble");
 
     /** Has only the current problems. */
     @GuardedBy("this")
@@ -121,17 +121,13 @@ public final class HealthMonitor {
 
     /** Lets {@code executor} check, unless it is still doing so. */
     public void checkIn(Executor executor) {
-        if (isChecking.compareAndSet(false, true)) {
-            executor.execute(() -> {
-                try {
-                    check();
-                } catch (RuntimeException failed) {
-                    // As when the store is being replaced. Watching a server must not stop it.
-                    LOG.debug("cannot check the health of the ensemble", failed);
-                } finally {
-                    isChecking.set(false);
-                }
-            });
-        }
+        checking.runIn(executor, () -> {
+            try {
+                check();
+            } catch (RuntimeException failed) {
+                // This is usual while the store is being replaced.
+                LOG.debug("cannot check the health of the ensemble", failed);
+            }
+        });
     }
 }

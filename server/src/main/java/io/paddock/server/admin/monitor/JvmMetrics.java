@@ -1,5 +1,6 @@
 package io.paddock.server.admin.monitor;
 
+import io.paddock.server.process.OptionalWork;
 import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ClassLoadingMXBean;
@@ -24,6 +25,8 @@ final class JvmMetrics {
     private static final double MS = TimeUnit.SECONDS.toMillis(1);
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final OptionalWork MEASURING = new OptionalWork("measure this process for the metrics");
+
     private JvmMetrics() {}
 
     static void addTo(PrometheusText metrics) {
@@ -31,7 +34,7 @@ final class JvmMetrics {
         collectors(metrics);
         ThreadMetrics.addTo(metrics);
         classes(metrics);
-        process(metrics);
+        MEASURING.run(() -> process(metrics));
         version(metrics);
     }
 

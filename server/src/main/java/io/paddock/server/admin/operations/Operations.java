@@ -4,6 +4,7 @@ import io.paddock.acl.Identity;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.admin.operations.Sender.Rights;
 import io.paddock.server.config.OperatorSettings;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.request.audit.AuditLine;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.pipeline.OperatorActions;
@@ -54,6 +55,7 @@ public final class Operations implements OperatorActions {
     private final Executor health;
     private final Function<ReservedRequest, Handler> handlers;
     private final AuditLog audit;
+    private final OptionalWork answering = new OptionalWork("answer a request on a reserved path");
 
     /**
      * @param rights see {@link OperatorRights#check}
@@ -142,7 +144,12 @@ public final class Operations implements OperatorActions {
         };
     }
 
+    /** A handler changes the state only through the log, so its failure concerns this request alone. */
     private Next run(Call.Operate wanted, Sender sender) {
+        return answering.get(() -> handle(wanted, sender)).orElse(Answer.of(ErrorCode.SYSTEM_ERROR));
+    }
+
+    private Next handle(Call.Operate wanted, Sender sender) {
         try {
             return handlers.apply(wanted.request()).run(wanted, sender);
         } catch (StoreException e) {

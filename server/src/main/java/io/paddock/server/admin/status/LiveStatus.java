@@ -24,6 +24,7 @@ import io.paddock.server.ensemble.protocol.ServerStatsCodec;
 import io.paddock.server.ensemble.protocol.Stat;
 import io.paddock.server.ensemble.reconfig.ConfigNode;
 import io.paddock.server.ensemble.replica.Leadership;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.pipeline.RequestPipeline;
@@ -75,6 +76,7 @@ public final class LiveStatus implements ServerStatus {
     private static final int SYNCED_MS_MAX = 10_000;
     private static final int INTEREST_READ = 1;
 
+    private final OptionalWork counting = new OptionalWork("count the file descriptors");
     private final ServerConfig config;
     private final PublishedState published;
     private final Admission admission;
@@ -410,6 +412,10 @@ public final class LiveStatus implements ServerStatus {
 
     @Override
     public FileDescriptors fileDescriptors() {
+        return counting.get(LiveStatus::countFileDescriptors).orElse(new FileDescriptors(-1, -1));
+    }
+
+    private static FileDescriptors countFileDescriptors() {
         OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
         return system instanceof com.sun.management.UnixOperatingSystemMXBean unix
                 ? new FileDescriptors(unix.getOpenFileDescriptorCount(), unix.getMaxFileDescriptorCount())

@@ -32,7 +32,10 @@ record DamagedFiles(DataDirectory data, Space space) {
 
     /** Measures disks. */
     interface Space {
-        Space REAL = directory -> Files.getFileStore(directory).getUsableSpace();
+        /** A disk that reports no size counts as large enough: nothing is deleted for it, and a write shows whether it is full. */
+        Space REAL = directory -> directory.toFile().getTotalSpace() == 0
+                ? Long.MAX_VALUE
+                : directory.toFile().getUsableSpace();
 
         long freeBytes(Path directory) throws IOException;
     }

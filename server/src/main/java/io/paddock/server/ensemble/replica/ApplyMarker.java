@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.replica;
 
 import io.paddock.raft.DeviceReader;
 import io.paddock.raft.DurableFiles;
+import io.paddock.server.process.SystemErrors;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -52,7 +53,18 @@ final class ApplyMarker implements AutoCloseable {
     }
 
     /** Reads or creates the file, and counts a failure if the last process ended within an entry. */
-    static ApplyMarker open(Path path) throws IOException {
+    static ApplyMarker open(Path path) {
+        try {
+            return read(path);
+        } catch (IOException failed) {
+            LOG.warn("cannot record the entry in progress in {}: {}", path, SystemErrors.explain(failed));
+            ApplyMarker unusable = new ApplyMarker(path, new byte[BYTES]);
+            unusable.hasFailed = true;
+            return unusable;
+        }
+    }
+
+    private static ApplyMarker read(Path path) throws IOException {
         byte[] stored = DurableFiles.exists(path) ? DeviceReader.readOrZeros(path) : new byte[0];
         byte[] bytes = Arrays.copyOf(stored, BYTES);
         ByteBuffer marks = ByteBuffer.wrap(bytes);

@@ -124,7 +124,7 @@ public final class RestoreDryRun {
             }
         } catch (InvalidBackupException | CancellationException refused) {
             return new DryRunVerdict(Stage.REFUSED, refused.getMessage());
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException | Error failed) {
             // In the apply thread, the same exception would stop the server at every start.
             return new DryRunVerdict(Stage.REFUSED, SystemErrors.explain(failed));
         } finally {

@@ -45,7 +45,7 @@ public record SiteService(Executor answering, Site site) implements HttpService 
         try {
             Page page = site.page(request.path(), request.parameters());
             return HttpReply.text(page.status(), page.contentType(), page.text());
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException | Error fault) {
             LOG.error("unexpected failure while answering {}", request.path(), fault);
             return refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR);
         }

@@ -1,6 +1,7 @@
 package io.paddock.server.security.tls;
 
 import io.paddock.server.config.TlsSettings;
+import io.paddock.server.process.OptionalWork;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.Comparator;
@@ -8,8 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 
@@ -17,7 +16,7 @@ import javax.security.auth.x500.X500Principal;
 public final class KeyFiles {
 
     private final List<CurrentTls> loaded = new CopyOnWriteArrayList<>();
-    private final AtomicBoolean isLooking = new AtomicBoolean();
+    private final OptionalWork following = new OptionalWork("check for new keys and certificates");
 
     /**
      * Loads the configured keys.
@@ -61,23 +60,8 @@ public final class KeyFiles {
 
     /** Lets {@code executor} check whether files have changed, unless it is still doing so. */
     public void follow(Executor executor) {
-        if (loaded.stream().noneMatch(tls -> tls.get().settings().followsFiles())
-                || !isLooking.compareAndSet(false, true)) {
-            return;
-        }
-        try {
-            executor.execute(this::look);
-        } catch (RejectedExecutionException stopped) {
-            // The server is being closed: nobody connects any more.
-            isLooking.set(false);
-        }
-    }
-
-    private void look() {
-        try {
-            loaded.forEach(CurrentTls::follow);
-        } finally {
-            isLooking.set(false);
+        if (loaded.stream().anyMatch(tls -> tls.get().settings().followsFiles())) {
+            following.runIn(executor, () -> loaded.forEach(CurrentTls::follow));
         }
     }
 }

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -76,12 +78,19 @@ final class BackupFolder {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> {
                         String text = file.getFileName().toString();
-                        return text.endsWith(suffix)
-                                && name.matcher(text.substring(0, text.length() - suffix.length()))
-                                        .matches();
+                        return text.endsWith(suffix) && isOwn(text.substring(0, text.length() - suffix.length()));
                     })
                     .sorted()
                     .toList();
+        }
+    }
+
+    private boolean isOwn(String fileName) {
+        Matcher matcher = name.matcher(fileName);
+        try {
+            return matcher.matches() && TIME.parse(matcher.group(1)).isSupported(ChronoField.INSTANT_SECONDS);
+        } catch (DateTimeParseException noSuchTime) {
+            return false;
         }
     }
 

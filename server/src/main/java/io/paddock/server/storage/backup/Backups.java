@@ -7,7 +7,6 @@ import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.NoRoomException;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.store.FrozenTree;
-import io.paddock.store.StoreException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -145,7 +144,7 @@ public final class Backups implements AutoCloseable {
                     .map(time ->
                             TimeUnit.SECONDS.toNanos(Duration.between(time, now).toSeconds()))
                     .orElse(-1L);
-        } catch (IOException unreadable) {
+        } catch (IOException | UncheckedIOException unreadable) {
             // The attempt to save a backup will log the reason.
             return -1;
         }
@@ -164,7 +163,13 @@ public final class Backups implements AutoCloseable {
         CompletableFuture<Saved> outcome = new CompletableFuture<>();
         CompletableFuture<Saved> last = outcomes.putIfAbsent(series, outcome);
         if (last == null || (last.isDone() && outcomes.replace(series, last, outcome))) {
-            worker.execute(() -> run(series, outcome));
+            try {
+                worker.execute(() -> run(series, outcome));
+            } catch (OutOfMemoryError noThread) {
+                // Otherwise, this backup would count as running forever.
+                outcome.completeExceptionally(noThread);
+                throw noThread;
+            }
         }
     }
 
@@ -208,7 +213,7 @@ public final class Backups implements AutoCloseable {
         } catch (InterruptedIOException stopped) {
             LOG.info("cancelled a backup, because this server is stopping");
             outcome.completeExceptionally(stopped);
-        } catch (IOException | UncheckedIOException | StoreException failed) {
+        } catch (IOException | RuntimeException | Error failed) {
             lastFailure = SystemErrors.explain(failed);
             if (followsSchedule && settings.isScheduled()) {
                 dueNanos = host.nanoTime().getAsLong() + RETRY_NANOS;

@@ -159,7 +159,7 @@ final class ChangeDelivery {
             }
             endSweep(log.get());
             return hasMore || sweep.isPresent() || !waiting.isEmpty();
-        } catch (IOException failed) {
+        } catch (IOException | RuntimeException failed) {
             LOG.error("cannot read recorded changes, so their readers must read the tree again", failed);
             endAll(End.LOST);
             return false;

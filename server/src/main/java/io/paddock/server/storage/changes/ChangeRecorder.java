@@ -153,7 +153,7 @@ final class ChangeRecorder {
             }
             takeAll(opened, writer);
             writer.write();
-        } catch (IOException failed) {
+        } catch (IOException | RuntimeException failed) {
             LOG.error(
                     "cannot record changes in {}, so /v1/changes is not available until the next start: {}",
                     folder,

@@ -6,9 +6,7 @@ import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.PastSettings;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.store.Position;
-import io.paddock.store.StoreException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -223,7 +221,7 @@ public final class PastKeeper implements AutoCloseable {
         try {
             update.run();
             trim();
-        } catch (IOException | UncheckedIOException | UnsupportedOperationException | StoreException failed) {
+        } catch (IOException | RuntimeException failed) {
             oldest = Optional.empty();
             bytes = 0;
             cutMs = nowMs.getAsLong();

@@ -36,6 +36,18 @@ class OperationsTest {
     }
 
     @Test
+    void anUnexpectedFailureEndsOnlyThisRequest() {
+        Operations operations = running((wanted, sender) -> {
+            throw new IllegalStateException("expected by a test");
+        });
+        List<Next> answers = new ArrayList<>();
+
+        operations.run(new Call.Operate(ReservedRequest.HEALTH, ""), 1, ANN, answers::add);
+
+        assertThat(answers).containsExactly(Answer.of(ErrorCode.SYSTEM_ERROR));
+    }
+
+    @Test
     void theLogNamesTheOperatorWithoutTheHashOfThePassword() {
         Operations operations = running((wanted, sender) -> Answer.of(ErrorCode.OK));
 

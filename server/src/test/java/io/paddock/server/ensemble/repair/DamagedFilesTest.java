@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DamagedFilesTest {
@@ -25,6 +27,13 @@ final class DamagedFilesTest {
         for (Path directory : List.of(data.log(), data.checkpoints(), data.store(1))) {
             Files.createFile(Files.createDirectory(directory).resolve("original"));
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aDiskThatReportsNoSizeIsNotFull() throws IOException {
+        assertThat(DamagedFiles.Space.REAL.freeBytes(Path.of("/proc"))).isEqualTo(Long.MAX_VALUE);
+        assertThat(DamagedFiles.Space.REAL.freeBytes(data.root())).isLessThan(Long.MAX_VALUE);
     }
 
     @Test

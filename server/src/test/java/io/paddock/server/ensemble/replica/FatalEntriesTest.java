@@ -34,6 +34,18 @@ final class FatalEntriesTest {
     }
 
     @Test
+    void entriesAreAppliedAndSkippedWithoutAUsableMarker() throws IOException {
+        Files.createDirectories(folder.resolve("applying/obstacle"));
+
+        FatalEntries entries = open(5, NAME);
+
+        assertThat(entries.begin(ENTRY, BYTES, 6)).isFalse();
+        entries.end();
+        assertThat(entries.begin(ENTRY, BYTES, 7)).isTrue();
+        entries.close();
+    }
+
+    @Test
     void failuresAtAnEntryAreCountedAcrossTheReplayOfEarlierOnes() throws IOException {
         Path file = folder.resolve("applying");
         for (int failures = 0; failures < 3; failures++) {

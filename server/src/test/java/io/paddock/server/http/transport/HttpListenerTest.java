@@ -55,6 +55,9 @@ class HttpListenerTest {
         if (path.equals("/fault")) {
             throw new IllegalStateException("expected by a test");
         }
+        if (path.equals("/error")) {
+            throw new InternalError("expected by a test");
+        }
         int now = asking.incrementAndGet();
         try {
             return new Page(200, "text/plain", path + parameters + " " + now);
@@ -100,7 +103,8 @@ class HttpListenerTest {
         "DELETE /a HTTP/1.1,405",
         "GET /%zz HTTP/1.1,400",
         "NONSENSE,400",
-        "GET /fault HTTP/1.1,500"
+        "GET /fault HTTP/1.1,500",
+        "GET /error HTTP/1.1,500"
     })
     void anInvalidRequestIsRefusedWithItsStatus(String request, int status) throws IOException {
         String answer = ask(request + "\r\nHost: h\r\nConnection: close\r\nContent-Length: 0\r\n\r\n");

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -106,6 +107,41 @@ final class BackupsTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Test
+    void aNameWithAnImpossibleDateIsNoBackup() throws IOException {
+        Path foreign =
+                Files.createDirectories(data.resolve("backups")).resolve("server-1-20261399T080000Z-0x1.snapshot");
+        Files.createFile(foreign);
+
+        Backups backups = start(1);
+        backups.runIfDue();
+
+        assertThat(backups.saved()).hasSize(1);
+        assertThat(foreign).exists();
+    }
+
+    @Test
+    void anUnexpectedFailureEndsOnlyThisBackup() {
+        Backups backups = start(1);
+        paths = new AbstractList<>() {
+            @Override
+            public String get(int index) {
+                throw new IllegalStateException("expected by a test");
+            }
+
+            @Override
+            public int size() {
+                return 1;
+            }
+        };
+
+        backups.runIfDue();
+
+        assertThat(backups.lastFailure()).contains("expected by a test");
+        assertThat(backups.isRunning()).isFalse();
+        assertThat(files()).isEmpty();
     }
 
     @Test

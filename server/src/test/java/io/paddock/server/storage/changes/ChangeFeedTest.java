@@ -37,6 +37,7 @@ class ChangeFeedTest {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int READERS_MAX = 100;
+    private static final String UNPRINTABLE = "/unprintable";
     private static final Identity ME = new Identity("digest", "me");
     private static final Acl MINE = new Acl(List.of(new AclEntry(Permission.READ, "digest", "me")));
     private static final List<String> PATHS = List.of("/", "/a", "/a/b", "/a/bc", "/a/b/c", "/ab");
@@ -69,6 +70,9 @@ class ChangeFeedTest {
     private static final class PlainFormat implements EventFormat {
         @Override
         public byte[] change(TreeChange change) {
+            if (change.path().equals(UNPRINTABLE)) {
+                throw new IllegalStateException("expected by a test");
+            }
             return (change.at() + " " + change.path() + " "
                             + "x".repeat(change.data().length()) + "\n")
                     .getBytes(StandardCharsets.UTF_8);
@@ -188,6 +192,19 @@ class ChangeFeedTest {
                             () -> received().size() >= expected.size());
             assertThat(received()).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void anUnexpectedFailureEndsOnlyTheStreams() throws InterruptedException {
+        Client first = new Client("/", List.of(), Cursor.after(0), false);
+        set(UNPRINTABLE, Acl.OPEN, 1);
+        Deadline.in(TIMEOUT).await("the stream has ended", first::isClosed);
+
+        Client second = new Client("/", List.of(), Cursor.after(1), false);
+        set("/a", Acl.OPEN, 1);
+
+        assertThat(first.received()).containsExactly("LOST");
+        second.awaitAll();
     }
 
     @Test

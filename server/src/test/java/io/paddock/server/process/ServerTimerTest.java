@@ -1,0 +1,28 @@
+package io.paddock.server.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.metrics.ServerStatistics;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class ServerTimerTest {
+    @Test
+    void onlyTheFailureOfARequiredTaskStopsTheServer() throws Exception {
+        CompletableFuture<Throwable> halt = new CompletableFuture<>();
+        Runnable optional = OptionalWork.of("measure", () -> {
+            throw new IllegalStateException("optional");
+        });
+        Runnable required = () -> {
+            throw new IllegalStateException("required");
+        };
+
+        try (ServerTimer timer = new ServerTimer(2, new ServerStatistics(), (reason, cause) -> halt.complete(cause))) {
+            timer.everyTick(List.of(optional, required));
+
+            assertThat(halt.get(1, TimeUnit.MINUTES)).hasMessage("required");
+        }
+    }
+}
