@@ -6,7 +6,6 @@ import org.rocksdb.RocksDBException;
 
 /** Reads the {@link RocksBacklog} from RocksDB's numbers. Its texts depend on the locale. Only for the writer. */
 final class BacklogMeter {
-    private static final System.Logger LOG = System.getLogger(BacklogMeter.class.getName());
 
     /** No setting: only tests pretend a backlog, which would take gigabytes of writes. */
     private static final long ADDED_BYTES = Long.getLong("io.paddock.addedBacklogMib", 0) << 20;
@@ -29,9 +28,12 @@ final class BacklogMeter {
         } catch (RocksDBException | RuntimeException failed) {
             if (!hasWarned) {
                 hasWarned = true;
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "cannot measure the backlog of the store, so a bulk load may delay other clients: " + failed);
+                // Not a constant: the first logger starts the logging of an application that embeds the server.
+                System.getLogger(BacklogMeter.class.getName())
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "cannot measure the backlog of the store, so a bulk load may delay other clients: "
+                                        + failed);
             }
             return RocksBacklog.NONE;
         }

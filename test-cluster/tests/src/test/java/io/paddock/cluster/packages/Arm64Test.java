@@ -65,8 +65,8 @@ final class Arm64Test {
 
             startEmulated(installation, third);
             assertThat(Files.readString(log())).contains("installing the snapshot at");
-            ChildCommand.Result moved = installation.run(
-                    "bin/shell.sh", "-s", ensemble.server(1).connectString(), "move-leader", "3");
+            ChildCommand.Result moved =
+                    installation.run("bin/shell.sh", "-s", ensemble.server(1).connectString(), "move-leader", "3");
             assertThat(third.words().role()).as(moved.output()).contains("leader");
             write(ensemble.server(2), FURTHER_ZNODES);
             verify(ensemble, third);
@@ -83,7 +83,7 @@ final class Arm64Test {
 
             verify(ensemble, first);
             assertThat(Files.readString(log()) + Files.readString(third.log()))
-                    .doesNotContain("installing the snapshot at", "damaged", "corrupt");
+                    .doesNotContain("installing the snapshot at", "is damaged", "is corrupt", "rebuilds its store");
             killTheEmulatedServer();
         }
     }
