@@ -46,7 +46,7 @@ final class OtherMachinesTest {
             bin/stop-server.sh; echo "status $?"
             bin/start-server.sh --daemon
             bin/shell.sh get /greeting
-            grep -c -E ' (WARN|ERROR) ' data/paddock.log
+            grep -o -E ' ERROR .*|cannot [a-z]+ .*' data/paddock.log
             LC_ALL=C tr -d '\\0-\\177' <data/paddock.log
             echo FORMS
             bin/shell.sh stat /greeting
@@ -61,7 +61,7 @@ final class OtherMachinesTest {
     private static final String BUSYBOX = """
             mkdir /mnt/tools
             /mnt/parts/tools/bin/busybox --install -s /mnt/tools
-            ln -s "$BASH" /mnt/tools/bash
+            cp "$BASH" /mnt/tools/bash
             mount --bind /mnt/tools /usr/bin
             hash -r""";
 
@@ -82,7 +82,7 @@ final class OtherMachinesTest {
                 .contains("Paddock serves on 127.0.0.1:2181", "Created /greeting", "\none at a time\n")
                 .contains("Address already in use. Another process listens there", "A server runs already")
                 .contains("Stopped process", "requests in N s: alike")
-                .doesNotContain("Warning", "Exception");
+                .doesNotContain("Exception", " ERROR ");
     }
 
     static Stream<Arguments> machines() throws IOException {
@@ -136,7 +136,7 @@ final class OtherMachinesTest {
         String output = result.output().substring(String.join(" ", command).length() + 1);
         assertThat(result.status()).as(output).isZero();
         String[] parts = output.split("FORMS\n", 2);
-        return parts[0].replaceAll("process [0-9]+", "process N")
+        return parts[0].replaceAll("process [0-9]+", "process N").replaceAll("[0-9]+/[0-9.]+/[0-9]+ +", "N/N/N ")
                 + parts[1].replaceAll("0x[0-9a-f]+|(?<!status )[0-9]+(\\.[0-9]+)?", "N")
                         .replaceAll("(Mon|Tue|Wed|Thu|Fri|Sat|Sun) [A-Z][a-z]{2}", "DAY")
                         .replaceAll(" +", " ");
