@@ -72,21 +72,23 @@ planned_command() {
     if [ -n "${PADDOCK_FILE_HAS_HOME:-}" ]; then origin=configured; fi
     SERVER_COMMAND+=("-Dpaddock.launcher.${origin}JavaHome=$JAVA_HOME")
   fi
-  class_path_options "$(server_class_path)${EXTRA_CLASS_PATH:-}"
+  class_path_options "$(server_class_path)${EXTRA_CLASS_PATH:-}" "${SERVER_COMMAND[*]}"
   SERVER_COMMAND+=(${JVM_REPORTS[@]+"${JVM_REPORTS[@]}"} "${CLASS_PATH_OPTIONS[@]}")
 }
 
-# Sets CLASS_PATH_OPTIONS, an array, for the class path $1. Linux limits an argument to 128 KB, so Java reads a longer one
-# through descriptor 6, whose content is CLASS_PATH_TEXT.
+# Sets CLASS_PATH_OPTIONS, an array, for the class path $1 and the other options $2. Linux limits an argument to 128 KB, so
+# Java reads a longer one through descriptor 6, whose content is CLASS_PATH_TEXT.
 class_path_options() {
   CLASS_PATH_OPTIONS=(-cp "$1")
   CLASS_PATH_TEXT=
   # A character may have several bytes.
   [ "${#1}" -gt 30000 ] && [ "$(printf '%s' "$1" | wc -c)" -ge 131072 ] || return 0
   # shellcheck disable=SC2001 # Bash takes quadratic time for that.
-  CLASS_PATH_TEXT="-cp \"$(sed 's/[\\"]/\\&/g' <<<"$1")\""
+  CLASS_PATH_TEXT=-Djava.class.path=\"$(sed -e "s/\"/\"'\"'\"/g" -e 's/\\/"&"/g' <<<"$1")\"
   exec 6<<<"$CLASS_PATH_TEXT"
-  CLASS_PATH_OPTIONS=(@/dev/fd/6)
+  # Java may run itself again, with the words of an @FILE as arguments. But it accepts only one file of the other kind.
+  CLASS_PATH_OPTIONS=(-XX:VMOptionsFile=/dev/fd/6)
+  if [[ ${2:-} == *-XX:VMOptionsFile=* ]]; then CLASS_PATH_OPTIONS=(@/dev/fd/6); fi
 }
 
 # Runs a short program of the server's jar, which sees the same settings as the server. The array TOOL_OPTIONS adds options.

@@ -317,15 +317,19 @@ class StartScriptsTest {
         assertThat(stopped.text()).startsWith("Stopped process ");
     }
 
-    @Test
-    void aClassPathMayBeLongerThanAnArgument() throws Exception {
+    /** Next to the library of another Java, and always with musl, Java runs itself again with the words of its argument files. */
+    @ParameterizedTest
+    @ValueSource(strings = {"LD_LIBRARY_PATH=$PWD/lib/server", "JVMFLAGS=-XX:VMOptionsFile=options"})
+    void aClassPathMayBeLongerThanAnArgument(String variable) throws Exception {
         Path many = Files.createDirectory(folder.resolve("\"many\\ jars\""));
         for (int i = 0; i < 1400; i++) {
             Files.createFile(many.resolve("long".repeat(25) + i + ".jar"));
         }
         Files.createFile(many.resolve("slf4j-simple.jar"));
+        Files.createFile(Files.createDirectories(folder.resolve("lib/server")).resolve("libjvm.so"));
+        Files.writeString(folder.resolve("options"), "-Xss1m");
 
-        Installation.Outcome shown = installation.call("export CLASSPATH='" + many
+        Installation.Outcome shown = installation.call("export " + variable + " CLASSPATH='" + many
                 + "/*'; server_command log4j2.properties; \"${SERVER_COMMAND[@]}\" -XshowSettings:properties -version");
 
         assertThat(shown.text().lines().map(String::strip).filter(line -> line.startsWith(many + "/")))
