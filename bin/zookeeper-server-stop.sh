@@ -21,7 +21,7 @@ own_servers() {
 
 seconds=${PADDOCK_STOP_SECONDS:-60}
 require_number PADDOCK_STOP_SECONDS "$seconds"
-signal=$(tr '[:lower:]' '[:upper:]' <<<"${SIGNAL:-TERM}")
+signal=$(LC_ALL=C tr '[:lower:]' '[:upper:]' <<<"${SIGNAL:-TERM}")
 pids=$(own_servers)
 if [ -z "$pids" ]; then
   echo 'No zookeeper server to stop'

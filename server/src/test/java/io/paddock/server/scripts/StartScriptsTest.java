@@ -336,6 +336,20 @@ class StartScriptsTest {
                 .hasSize(1400);
     }
 
+    /** In Turkish, the upper case of i is not I, and i is not in the range from a to z. */
+    @Test
+    void signalsAndOptionsWithAnIWorkInTurkish() throws Exception {
+        Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
+        String turkish = "unset \"${!LC_@}\"; export LANG=tr_TR.UTF-8; cd \"$PADDOCK_ROOT/bin\"; ";
+
+        Installation.Outcome stopped = installation.call(turkish + "SIGNAL=kill ./zookeeper-server-stop.sh");
+        Installation.Outcome completed = installation.call(turkish + "./paddock --complete server --pi");
+
+        assertThat(started.status()).as(started.text()).isZero();
+        assertThat(stopped).isEqualTo(new Installation.Outcome(0, ""));
+        assertThat(completed.text()).isEqualTo("--pid-file=\n");
+    }
+
     @Test
     void aBundledJavaThatThisMachineCannotLoadIsNamedWithWhatItNeeds() throws Exception {
         Path runtime = installation.script("start-server.sh").resolveSibling("../runtime/bin");
