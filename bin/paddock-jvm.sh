@@ -32,10 +32,10 @@ launcher() (
 
 # Sets SERVER_COMMAND, an array: everything up to the main class, which callers append. With PADDOCK_NEXT_TO_ZOOKEEPER, or
 # during a migration in DATA_DIR, the command leaves ZooKeeper's ports, memory and files alone.
-#   server_command LOGGING [DATA_DIR LOG_DIR]
+#   server_command LOGGING [DATA_DIR LOG_DIR CONFIG]
 server_command() {
   local plan
-  plan=$(launcher jvm ${2:+"$2"}) || exit
+  plan=$(launcher jvm ${2:+"$2" "$4"}) || exit
   eval "$plan"
   planned_command "$@"
 }

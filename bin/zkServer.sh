@@ -174,7 +174,7 @@ print_status() {
 print_command() {
   export_environment
   check_environment
-  server_command "$PADDOCK_ROOT/conf/log4j2.properties" "$data_dir" "${ZOO_LOG_DIR:-$data_dir}"
+  server_command "$PADDOCK_ROOT/conf/log4j2.properties" "$data_dir" "${ZOO_LOG_DIR:-$data_dir}" "$ZOOCFG"
   printf '%q ' "${SERVER_COMMAND[@]}" "${MAIN_CLASS:?}"
   printf '%q' "$ZOOCFG"
   if [ -n "$CLASS_PATH_TEXT" ]; then printf ' 6<<<%q' "$CLASS_PATH_TEXT"; fi

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  *   <li>{@code address CONFIG} prints the host and the port for four-letter commands, and whether the port needs TLS.
  *   <li>{@code version} prints the version as {@code srvr} does, and {@code variables} the container's variables.
  *   <li>{@code class-path} prints the {@link ExtraClassPath}.
- *   <li>{@code jvm [DATA_DIRECTORY]} prints a {@link JvmPlan}. {@code start [CONFIG]} prepares the directories first.
+ *   <li>{@code jvm [DATA_DIRECTORY [CONFIG]]} prints a {@link JvmPlan}. {@code start [CONFIG]} prepares the directories first.
  *       It and {@code tool [CONFIG]}, for an import or a migration, also make a {@link LaunchReview}.
  *   <li>{@code container ACTION} prints a {@link ContainerPlan}, and {@code locate} where a container's server is.
  * </ul>
@@ -93,7 +93,7 @@ public final class LaunchMain {
             case "version" -> ProductVersion.text();
             case "class-path" -> ExtraClassPath.of(environment, host).suffix();
             case "variables" -> ImageVariables.table().strip();
-            case "jvm" -> (arguments.length == 0 ? jvm().plan() : jvm().plan(Path.of(arguments[0]))).assignments();
+            case "jvm" -> plan(arguments).assignments();
             case "start" -> {
                 // It reports a wrong configuration first, and a rejected start creates no directory.
                 dataDirectory(arguments);
@@ -113,6 +113,13 @@ public final class LaunchMain {
             case "locate" -> new ContainerPlanner(environment, host).locate();
             default -> throw new IllegalArgumentException("expected a question of the scripts but found " + question);
         };
+    }
+
+    private JvmPlan plan(String[] arguments) throws ConfigException, InvalidVariableException {
+        if (arguments.length > 1) {
+            environment.useConfig(arguments[1], environment.textOf(arguments[1]));
+        }
+        return arguments.length == 0 ? jvm().plan() : jvm().plan(Path.of(arguments[0]));
     }
 
     private JvmPlanner jvm() {

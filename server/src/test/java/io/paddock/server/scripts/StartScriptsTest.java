@@ -351,6 +351,18 @@ class StartScriptsTest {
     }
 
     @Test
+    void thePrintedCommandLeavesTheKeysOfTheConfigurationAlone() throws Exception {
+        writeConfig("secureClientPort=2281\nssl.keyStore.location=own.p12\n");
+
+        Installation.Outcome printed = installation.call(
+                "KAFKA_OPTS='-Dzookeeper.ssl.keyStore.location=kafka.jks -Dzookeeper.ssl.keyStore.type=JKS"
+                        + " -Dzookeeper.audit.enable=true' \"$PADDOCK_ROOT/bin/zkServer.sh\" print-cmd",
+                config.toString());
+
+        assertThat(printed.text()).contains("audit.enable=true").doesNotContain("type=JKS", "kafka.jks");
+    }
+
+    @Test
     void aBundledJavaThatThisMachineCannotLoadIsNamedWithWhatItNeeds() throws Exception {
         Path runtime = installation.script("start-server.sh").resolveSibling("../runtime/bin");
         Path java = Files.writeString(Files.createDirectories(runtime).resolve("java"), "#!/lib/another-loader\n");
