@@ -70,14 +70,20 @@ out_file=$log_dir/${PADDOCK_OUT_FILE:-paddock.out}
 
 # Two starts at once must not both find that no server runs.
 if command -v flock >/dev/null; then
-  exec 8>"$data_dir/paddock.lock"
+  { exec 8>>"$data_dir/paddock.lock"; } 2>/dev/null || exec 8<"$data_dir/paddock.lock"
   flock -n 8 || { printf 'Waiting for another start that uses %s.\n' "$data_dir" >&2; flock 8; }
 fi
 if running=$(server_process "$data_dir"); then
   printf 'A server runs already, as process %s, with its data in %s.\n' "$running" "$data_dir" >&2
   exit 1
 fi
-rm -f "$data_dir/paddock.status"
+rm -f "$data_dir/paddock.status" "$data_dir/paddock.pid"
+# A rotation of logs or a failed start with sudo may have left these to root.
+for file in "$log_dir"/paddock.{log,out}; do
+  if [ -e "$file" ] && [ ! -w "$file" ] && mv -f "$file" "$file.unwritable"; then
+    printf 'Warning: cannot write %s, so it is now %s.\n' "$file" "${file##*/}.unwritable" >&2
+  fi
+done
 
 train_next_to() {
   if is_cache_due "$(server_archive)" "$(server_class_path)" || is_shell_cache_due; then

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  */
 public final class DirectoryCheck {
 
-    /** The files that a server writes there, as opposed to others in the same directory. */
+    /** The files that a server must write there, as opposed to others in the same directory. */
     private static final Pattern OWN = Pattern.compile(
-            "raft|checkpoints|changes|store-[0-9]+|identity|seen-servers|diverged|damaged|store-is-damaged|recovery-order|store-is-behind|replacement|log-directory|listed-servers|server\\.lock|paddock\\.(log|out|pid|status|lock)");
+            "raft|checkpoints|changes|store-[0-9]+|identity|seen-servers|diverged|damaged|store-is-damaged|recovery-order|store-is-behind|replacement|log-directory|listed-servers|server\\.lock");
 
     /** About as much as a new server writes before it serves clients. */
     private static final int PROBE_BYTES = 2 << 20;

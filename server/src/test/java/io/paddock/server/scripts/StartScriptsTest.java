@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -360,6 +361,23 @@ class StartScriptsTest {
                 config.toString());
 
         assertThat(printed.text()).contains("audit.enable=true").doesNotContain("type=JKS", "kafka.jks");
+    }
+
+    /** After a start with sudo or a rotation of logs, they belong to root. Even root cannot write through these links. */
+    @Test
+    void aDaemonStartsAlthoughItCannotWriteItsEarlierLogAndPidFile() throws Exception {
+        Path data = Files.createDirectory(folder.resolve("data"));
+        for (String name : List.of("log", "out", "pid", "status", "lock")) {
+            Files.createSymbolicLink(data.resolve("paddock." + name), Path.of("/proc/sys/kernel/ostype"));
+        }
+
+        Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
+
+        assertThat(started.status()).as(started.text()).isZero();
+        assertThat(started.text())
+                .contains(
+                        "Warning: cannot write " + data + "/paddock.log, so it is now paddock.log.unwritable.",
+                        "(process " + installation.pid(data));
     }
 
     @Test
