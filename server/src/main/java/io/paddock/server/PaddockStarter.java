@@ -23,7 +23,12 @@ public record PaddockStarter(FatalHandler fatal) implements ServerStarter {
             }
         };
         PaddockServer server = PaddockServer.start(config, fatal, listener);
-        serves.await();
+        try {
+            serves.await();
+        } catch (InterruptedException givenUp) {
+            server.close();
+            throw givenUp;
+        }
         return new Serving(server.clientAddress().getPort(), server::close);
     }
 }

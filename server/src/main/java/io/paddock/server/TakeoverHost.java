@@ -52,8 +52,7 @@ record TakeoverHost(List<String> arguments, FatalHandler fatal) implements Takeo
         try (quiet) {
             failure = MigrationWarmUp.run(folder, servers, new PaddockStarter(fatal), RequestWarmUp::run, fatal);
         }
-        failure.ifPresent(cause -> LOG.warn(
-                "a request of the trial has failed, so the real switch may take longer: {}",
-                SystemErrors.explain(cause)));
+        failure.ifPresent(cause ->
+                LOG.warn("the trial has failed, so the real switch may take longer: {}", SystemErrors.explain(cause)));
     }
 }

@@ -8,20 +8,21 @@ import io.paddock.server.warmup.ServerStarter.Serving;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Queue;
 import java.util.concurrent.CompletionService;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs new servers in this process, on free ports of the loopback address, and serves a few requests, so that Java loads
- * their code. After an exception, the process must end.
+ * their code.
  */
 public final class EnsembleWarmUp {
 
@@ -37,31 +38,45 @@ public final class EnsembleWarmUp {
      * Returns the failure of the client, if any. That does no harm, and a busy machine may cause it.
      *
      * @param servers 2 for an ensemble, so that a leader and a follower run
+     * @throws IOException if a server does not start; the others have stopped then
      */
     public static Optional<IOException> run(Path folder, int servers, ServerStarter starter, Client client)
             throws IOException {
         PrivateFiles.claimFolder(folder);
         ExecutorService threads = Executors.newFixedThreadPool(servers, work -> new Thread(work, "trial"));
+        Queue<Serving> serving = new ConcurrentLinkedQueue<>();
         try (ReservedPorts ports = new ReservedPorts()) {
             String members = servers == 1 ? "" : members(servers, ports);
-            CompletionService<Serving> starts = new ExecutorCompletionService<>(threads);
+            CompletionService<Boolean> starts = new ExecutorCompletionService<>(threads);
             for (int id = 1; id <= servers; id++) {
                 ServerConfig config = configure(folder, id, members);
-                Future<?> unused = starts.submit(() -> starter.serve(config));
+                Future<?> unused = starts.submit(() -> serving.add(starter.serve(config)));
             }
-            List<Serving> serving = new ArrayList<>();
-            while (serving.size() < servers) {
-                serving.add(starts.take().get());
+            for (int started = 0; started < servers; started++) {
+                starts.take().get();
             }
-            return useAndClose(serving, client);
+            return use(serving, client);
         } catch (ConfigException | ExecutionException | InterruptedException failed) {
             throw new IOException("a trial with empty servers failed: " + failed.getMessage(), failed);
         } finally {
-            threads.shutdown();
+            endStarts(threads);
+            serving.forEach(server -> server.stop().run());
         }
     }
 
-    private static Optional<IOException> useAndClose(List<Serving> serving, Client client) {
+    /** A server would wait for ever for the one that has failed. */
+    private static void endStarts(ExecutorService threads) {
+        threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
+                throw new IllegalStateException("a server of a trial does not stop");
+            }
+        } catch (InterruptedException interrupted) {
+            throw new IllegalStateException("a server of a trial may still run", interrupted);
+        }
+    }
+
+    private static Optional<IOException> use(Queue<Serving> serving, Client client) {
         try {
             for (Serving server : serving) {
                 client.run(server.clientPort());
@@ -69,8 +84,6 @@ public final class EnsembleWarmUp {
             return Optional.empty();
         } catch (IOException failed) {
             return Optional.of(failed);
-        } finally {
-            serving.forEach(server -> server.stop().run());
         }
     }
 

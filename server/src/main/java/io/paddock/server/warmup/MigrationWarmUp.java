@@ -12,8 +12,7 @@ import java.util.Optional;
 
 /**
  * Runs a whole takeover of an empty ZooKeeper in this process, on free ports of the loopback address, and serves a few
- * requests. Java needs seconds to load and compile that code, which clients would otherwise wait for. After an exception,
- * the process must end.
+ * requests. Java needs seconds to load and compile that code, which clients would otherwise wait for.
  */
 public final class MigrationWarmUp implements Takeover.Host {
 
@@ -25,11 +24,15 @@ public final class MigrationWarmUp implements Takeover.Host {
         this.fatal = fatal;
     }
 
-    /** See {@link EnsembleWarmUp#run}. */
+    /** Like {@link EnsembleWarmUp#run}, but also returns the failure of a start, because a migration needs no trial. */
     public static Optional<IOException> run(
-            Path folder, int servers, ServerStarter starter, EnsembleWarmUp.Client client, FatalHandler fatal)
-            throws IOException {
-        return EnsembleWarmUp.run(folder, servers, config -> new MigrationWarmUp(config, fatal).serve(starter), client);
+            Path folder, int servers, ServerStarter starter, EnsembleWarmUp.Client client, FatalHandler fatal) {
+        try {
+            return EnsembleWarmUp.run(
+                    folder, servers, config -> new MigrationWarmUp(config, fatal).serve(starter), client);
+        } catch (IOException failed) {
+            return Optional.of(failed);
+        }
     }
 
     private ServerStarter.Serving serve(ServerStarter starter) throws IOException, InterruptedException {

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,32 @@ class MigrationWarmUpTest {
         assertThat(failure).isPresent();
         assertThat(fatal).isEmpty();
         assertThatThrownBy(() -> impatient.run(ports.get(0))).isInstanceOf(ConnectException.class);
+    }
+
+    @Test
+    void aServerThatCannotStartEndsOnlyTheTrialAndTheOtherServer(@TempDir Path folder) throws IOException {
+        List<Throwable> fatal = new CopyOnWriteArrayList<>();
+        FatalHandler handler = (reason, cause) -> fatal.add(cause);
+        CountDownLatch waiting = new CountDownLatch(1);
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        ServerStarter starter = config -> {
+            if (config.ensemble().serverId() == 1) {
+                try {
+                    waiting.countDown();
+                    new CountDownLatch(1).await();
+                } finally {
+                    hasEnded.set(true);
+                }
+            }
+            waiting.await();
+            throw new BindException("Address already in use");
+        };
+
+        Optional<IOException> failure = MigrationWarmUp.run(folder.resolve("trial"), 2, starter, port -> {}, handler);
+
+        assertThat(failure.orElseThrow()).hasRootCauseInstanceOf(BindException.class);
+        assertThat(fatal).isEmpty();
+        assertThat(hasEnded).isTrue();
     }
 
     @Test
