@@ -19,7 +19,7 @@ final class ContainerPlanner {
     private static final Path LOGS = Path.of("/logs");
     private static final Pattern USER = Pattern.compile("(0|[1-9][0-9]{0,9})(?::([0-9]{1,10}))?");
 
-    /** The entry point passes the plan in a variable, which Linux limits to 128 KB. */
+    /** The entry point passes the plan in a variable, which Linux limits to 128 KB. Without it, the start script asks. */
     private static final int START_PLAN_LENGTH_MAX = 30_000;
 
     private final Environment environment;
@@ -121,7 +121,6 @@ final class ContainerPlanner {
                         .set("DATA_DIR", dataDir)
                         .toString()
                 : "";
-        // Without a plan, the start script asks the launcher itself.
         String passed = start.length() > START_PLAN_LENGTH_MAX ? "" : start;
         return new ContainerPlan(warnings, forStartScripts(), userIds, owned, directories, files, step, config, passed);
     }
