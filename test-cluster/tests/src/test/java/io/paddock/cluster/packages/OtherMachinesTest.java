@@ -58,6 +58,8 @@ final class OtherMachinesTest {
             bin/paddock compare --seeds 1 --requests 10
             """;
 
+    private static final String MANY_CPUS = "-XX:ActiveProcessorCount=128";
+
     private static final String BUSYBOX = """
             mkdir /mnt/tools
             /mnt/parts/tools/bin/busybox --install -s /mnt/tools
@@ -94,7 +96,7 @@ final class OtherMachinesTest {
                 Arguments.of("Arabic digits", locale("ar_EG.UTF-8")),
                 Arguments.of("BusyBox", BUSYBOX),
                 Arguments.of("one CPU", "taskset -c -p \"$(taskset -c -p $$ | sed 's/.*[ ,-]//')\" $$ >/dev/null"),
-                Arguments.of("128 CPUs", "export {SERVER,CLIENT}_JVMFLAGS=-XX:ActiveProcessorCount=128"),
+                Arguments.of("128 CPUs", "export {SERVER,CLIENT}_JVMFLAGS=" + MANY_CPUS),
                 Arguments.of("noexec", "mount -o remount,noexec /tmp; mount -o remount,noexec /var/tmp; HOME=/tmp"));
     }
 

@@ -308,7 +308,7 @@ final class SelfContainedTest {
     }
 
     @Test
-    void aMachineWithAnOldLibraryGetsAMessageThatSaysSo() throws Exception {
+    void aLibraryThatIsTooOldIsNamed() throws Exception {
         Files.writeString(directory.resolve("versions"), "GLIBCXX_3.4.19 { global: *; };");
         succeed(List.of(
                 "gcc",
