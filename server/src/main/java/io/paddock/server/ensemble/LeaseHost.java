@@ -34,8 +34,18 @@ record LeaseHost(
         Runnable expire)
         implements LeaseKeeper.Host {
     @Override
-    public List<Heard> takeHeard() {
-        return published.takeHeard(loops.stoppedAt(System.nanoTime())).stream()
+    public OptionalLong stoppedNanos() {
+        return loops.stoppedAt(System.nanoTime());
+    }
+
+    @Override
+    public boolean leaderTakesSilences() {
+        return peers.leaderTakesSilences();
+    }
+
+    @Override
+    public List<Heard> takeHeard(OptionalLong stoppedNanos) {
+        return published.takeHeard(stoppedNanos).stream()
                 .map(client -> new Heard(client.sessionId(), client.owner().connection()))
                 .toList();
     }

@@ -48,6 +48,7 @@ import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.past.PastFiles;
 import io.paddock.server.storage.past.PastKeeper;
+import io.paddock.session.Session;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
@@ -236,10 +237,30 @@ public final class Replication {
                 published,
                 batcher,
                 wakeups,
-                sessions,
+                new SessionChanges(),
                 statistics,
                 audit,
                 newer -> membership.stopOutdated(newer, fatal));
+    }
+
+    private final class SessionChanges implements EntryApplier.SessionListener {
+        @Override
+        public void created(Session session) {
+            sessions.attached(session);
+            leases.created(session);
+        }
+
+        @Override
+        public void attached(Session session) {
+            sessions.attached(session);
+            leases.resumed(session);
+        }
+
+        @Override
+        public void ended(long sessionId) {
+            sessions.ended(sessionId);
+            leases.ended(sessionId);
+        }
     }
 
     private PastKeeper newPast(ServerConfig config, ServerTimer timer, long applied) throws IOException {

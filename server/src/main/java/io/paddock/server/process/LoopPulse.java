@@ -16,7 +16,7 @@ public final class LoopPulse {
     private static final class Watched {
         private final Executor loop;
         private final AtomicBoolean hasRun = new AtomicBoolean(true);
-        private boolean isStopped;
+        private long askedNanos;
 
         Watched(Executor loop) {
             this.loop = loop;
@@ -30,21 +30,22 @@ public final class LoopPulse {
     }
 
     /**
-     * Returns the time of the last call if a loop has stopped since, once for each stop. A late call shows that the process
-     * was suspended, and its loops may not have read their sockets yet.
+     * Returns when the latest stop began, for as long as a loop stands. A late call shows that the process was suspended, and its
+     * loops may not have read their sockets yet. A stop begins at the call before the one that notices it.
      */
     public OptionalLong stoppedAt(long nowNanos) {
-        OptionalLong before = askedNanos;
+        long beforeNanos = askedNanos.orElse(nowNanos);
         askedNanos = OptionalLong.of(nowNanos);
-        boolean isNew = nowNanos - before.orElse(nowNanos) > pauseNanos;
+        OptionalLong stopped =
+                nowNanos - beforeNanos > pauseNanos ? OptionalLong.of(beforeNanos) : OptionalLong.empty();
         for (Watched watched : loops) {
-            boolean hasRun = watched.hasRun.getAndSet(false);
-            isNew |= !hasRun && !watched.isStopped;
-            watched.isStopped = !hasRun;
-            if (hasRun) {
+            if (watched.hasRun.getAndSet(false)) {
+                watched.askedNanos = nowNanos;
                 watched.loop.execute(() -> watched.hasRun.set(true));
+            } else if (stopped.isEmpty() || watched.askedNanos - stopped.getAsLong() > 0) {
+                stopped = OptionalLong.of(watched.askedNanos);
             }
         }
-        return isNew ? before : OptionalLong.empty();
+        return stopped;
     }
 }

@@ -88,8 +88,8 @@ public final class ClientSilence {
     /**
      * Returns whether the client counts as heard since the last call. Only for one thread, which need not be the event loop.
      *
-     * @param stoppedNanos when an event loop or the process has stopped. A client that had missed no ping by then counts as
-     *     heard, because the server did not read its next one
+     * @param stoppedNanos for a connection that has closed while an event loop or the process was stopped, when that stop
+     *     began. A client that had missed no ping by then counts as heard, because its next one can no longer be read
      */
     public boolean takeHeard(int timeoutMs, OptionalLong stoppedNanos, long nowNanos) {
         long before = takenNanos;

@@ -485,16 +485,17 @@ class ServerGateTest {
 
     /** Otherwise a host that died without closing its connection would keep its locks for as long as the server is busy. */
     @Test
-    void aStopOfTheServerCountsAsAPingOnlyForClientsThatHadMissedNone() {
+    void aStopOfTheServerCountsAsAPingOnlyForAClosedConnectionThatHadMissedNone() {
         OptionalLong early = OptionalLong.of(System.nanoTime());
-        EmbeddedChannel channel = connect();
+        EmbeddedChannel punctual = connect();
+        EmbeddedChannel overdue = connect();
         OptionalLong late = OptionalLong.of(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS));
-        assertThat(server.published().takeHeard(OptionalLong.empty())).hasSize(1);
+        assertThat(server.published().takeHeard(OptionalLong.empty())).hasSize(2);
+        assertThat(server.published().takeHeard(early)).isEmpty();
 
-        assertThat(server.published().takeHeard(early)).hasSize(1);
+        overdue.close().syncUninterruptibly();
         assertThat(server.published().takeHeard(late)).isEmpty();
-
-        channel.close().syncUninterruptibly();
+        punctual.close().syncUninterruptibly();
 
         assertThat(server.published().takeHeard(early))
                 .as("closed before its ping was read")

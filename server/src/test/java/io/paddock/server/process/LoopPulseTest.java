@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 
 final class LoopPulseTest {
     @Test
-    void eachStopOfALoopIsReportedOnce() {
+    void theBeginningOfAStopIsReportedUntilTheLoopRuns() {
         Queue<Runnable> tasks = new ArrayDeque<>();
         LoopPulse pulse = new LoopPulse(List.<Executor>of(Runnable::run, tasks::add), 1_000);
 
         for (int stop = 0; stop < 2; stop++) {
             assertThat(pulse.stoppedAt(1)).isEmpty();
             assertThat(pulse.stoppedAt(2)).hasValue(1);
-            assertThat(pulse.stoppedAt(3)).isEmpty();
+            assertThat(pulse.stoppedAt(3)).hasValue(1);
             tasks.remove().run();
             assertThat(tasks).isEmpty();
         }

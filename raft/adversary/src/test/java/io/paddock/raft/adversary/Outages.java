@@ -6,20 +6,23 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Interrupts the service of a whole ensemble while some clients die, and checks the clocks of the sessions in both
- * directions: a running client keeps its session, and a dead one loses it in time.
+ * Interrupts the service of a whole ensemble, or of one server after the other, while some clients die. Checks the clocks of
+ * the sessions in both directions: a running client keeps its session, and a dead one loses it in time.
  */
 final class Outages {
     private static final int CALM_MS = 11_000;
     private static final int STEP_MS = 100;
     private static final int LONG_MS = 22_000;
     private static final int RETURN_MS_MAX = 20_000;
+    private static final int HICCUP_MS_MIN = 1_500;
+    private static final int HICCUP_MS_MAX = 3_500;
 
     private final World world;
     private final Ledger ledger;
     private final Sessions sessions;
     private final List<Server> servers;
     private final Random random;
+    private boolean hasHiccup;
 
     private enum Outage {
         NONE,
@@ -27,7 +30,11 @@ final class Outages {
         NO_WORKING_QUORUM,
         STALLED_DISKS,
         STALLED_STORES,
-        PAUSE
+        PAUSE,
+        /** Short pauses, mostly of the leader, until all dead clients have lost their sessions. */
+        RECURRING_PAUSES,
+        /** The same with stalls of one disk. */
+        RECURRING_STALLS
     }
 
     Outages(World world, Ledger ledger) {
@@ -50,6 +57,10 @@ final class Outages {
 
             Outage outage = Outage.values()[(first + i) % Outage.values().length];
             world.timeline().note("adversary", "-- " + outage);
+            if (outage == Outage.RECURRING_PAUSES || outage == Outage.RECURRING_STALLS) {
+                awaitExpiriesAmidHiccups(outage);
+                continue;
+            }
             begin(outage);
             world.supervise(outage == Outage.NONE ? 0 : durationMs());
             killSomeClients();
@@ -57,7 +68,7 @@ final class Outages {
 
             awaitService();
             killSomeClients();
-            awaitExpiries();
+            awaitExpiries(() -> {});
         }
     }
 
@@ -72,7 +83,7 @@ final class Outages {
 
     private void begin(Outage outage) {
         switch (outage) {
-            case NONE -> {}
+            case NONE, RECURRING_PAUSES, RECURRING_STALLS -> {}
             case NO_WORKING_QUORUM -> {
                 List<Server> followers = new ArrayList<>(servers);
                 followers.removeIf(Server::leads);
@@ -108,22 +119,54 @@ final class Outages {
         }
     }
 
-    /** No client dies from now on, so each has its timeout and two ticks from now, or from a later election. */
-    private void awaitExpiries() {
-        long sinceNanos = world.simulation().now();
-        int terms = ledger.terms();
-        while (!ledger.isClosed() && !sessions.abandoned().isEmpty()) {
+    private void awaitExpiriesAmidHiccups(Outage kind) {
+        sessions.clients().stream().filter(client -> random.nextInt(4) > 0).forEach(SessionClient::die);
+        awaitExpiries(() -> beginHiccup(kind));
+        while (hasHiccup && !ledger.isClosed()) {
             world.supervise(STEP_MS);
-            if (ledger.terms() > terms) {
-                terms = ledger.terms();
-                sinceNanos = world.simulation().now();
+        }
+    }
+
+    /** The next one can begin a few seconds after this one has ended. */
+    private void beginHiccup(Outage kind) {
+        if (hasHiccup) {
+            return;
+        }
+        hasHiccup = true;
+        Server any = servers.get(random.nextInt(servers.size()));
+        boolean hitsAny = random.nextInt(4) == 0;
+        Server server = servers.stream()
+                .filter(one -> one.leads() && !hitsAny)
+                .findFirst()
+                .orElse(any);
+        server.note("-- has a hiccup");
+        if (kind == Outage.RECURRING_PAUSES) {
+            world.simulation().pause(server.process());
+        } else {
+            server.setIllness(Illness.FROZEN_DISK);
+        }
+        long nanos = TimeUnit.MILLISECONDS.toNanos(HICCUP_MS_MIN + random.nextInt(HICCUP_MS_MAX - HICCUP_MS_MIN));
+        world.simulation().after(nanos, this::end);
+        world.simulation().after(nanos + TimeUnit.SECONDS.toNanos(4 + random.nextInt(3)), () -> hasHiccup = false);
+    }
+
+    /** No client dies from now on, so each has its timeout and two ticks of the time in which all servers serve. */
+    private void awaitExpiries(Runnable trouble) {
+        Lateness lateness = new Lateness(ledger);
+        while (!ledger.isClosed() && !sessions.abandoned().isEmpty()) {
+            long beginNanos = world.simulation().now();
+            int terms = ledger.terms();
+            int firstWrite = ledger.written();
+            trouble.run();
+            long ms;
+            do {
+                world.supervise(STEP_MS);
+                ms = TimeUnit.NANOSECONDS.toMillis(world.simulation().now() - beginNanos);
+            } while (ms <= RETURN_MS_MAX && !servers.stream().allMatch(one -> ledger.hasWriteSince(one, firstWrite)));
+            if (ms > RETURN_MS_MAX) {
+                ledger.violated(Property.ALL_SERVE, "the service does not return");
             }
-            long ms = TimeUnit.NANOSECONDS.toMillis(world.simulation().now() - sinceNanos);
-            sessions.abandoned().forEach((session, timeoutMs) -> {
-                if (ms > timeoutMs + 2 * sessions.longestTickMs()) {
-                    ledger.violated(Property.NO_LATE_EXPIRY, "session " + session + " is alive after " + ms + " ms");
-                }
-            });
+            lateness.passed(ms, ledger.terms() > terms);
         }
     }
 }

@@ -44,6 +44,8 @@ final class SessionClient {
         private final SessionServer peer;
         private boolean isOpen;
         private boolean hasEnded;
+        private final boolean isResumed = hasSession;
+        private int pings;
         private int replies;
         private int stopsAtReply;
         private boolean wasLeaseOld;
@@ -92,6 +94,7 @@ final class SessionClient {
 
         private void ping() {
             if (!hasEnded && !isDead) {
+                pings++;
                 peer.ping(this);
                 after(timeoutMs / 3, this::ping);
             }
@@ -139,7 +142,8 @@ final class SessionClient {
     void die() {
         isDead = connection != null && connection.isOpen && !connection.hasEnded;
         if (isDead) {
-            sessions.abandon(session, timeoutMs);
+            boolean hasSettled = connection.pings * (timeoutMs / 3L) > sessions.longestTickMs() * 3 / 2;
+            sessions.abandon(session, new Sessions.Death(timeoutMs, connection.isResumed && !hasSettled));
         }
     }
 

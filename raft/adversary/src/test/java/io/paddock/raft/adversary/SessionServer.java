@@ -11,6 +11,7 @@ import io.paddock.server.ensemble.lease.SessionClock;
 import io.paddock.server.ensemble.protocol.LeaseRequest;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.protocol.SessionReport.Heard;
+import io.paddock.server.process.LoopPulse;
 import io.paddock.session.Owner;
 import io.paddock.session.Session;
 import io.paddock.simulation.Reverted;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -44,6 +46,7 @@ final class SessionServer implements LeaseKeeper.Host {
     private final LeaseKeeper keeper;
     private final TaskLoop loop;
     private final TaskLoop timer;
+    private final LoopPulse pulse;
     private final Map<Connection, Client> clients = new LinkedHashMap<>();
     private final List<Heard> heard = new ArrayList<>();
     private final Set<Long> expiring = new HashSet<>();
@@ -72,6 +75,7 @@ final class SessionServer implements LeaseKeeper.Host {
         keeper = new LeaseKeeper(server.id(), lastConnection, rule, raft, this);
         loop = new TaskLoop(world.simulation(), process);
         timer = new TaskLoop(world.simulation(), process);
+        pulse = new LoopPulse(List.<Executor>of(loop::execute), rule.tickMs() / 2);
     }
 
     /** Called when Raft has started. */
@@ -179,8 +183,14 @@ final class SessionServer implements LeaseKeeper.Host {
         expiring.remove(id);
         if (now.isEmpty()) {
             clock.ifPresent(leading -> leading.forget(id));
+            keeper.ended(id);
         } else if (change.kind() != Change.Kind.EXPIRE) {
             clock.ifPresent(leading -> leading.attached(now.get(), nowMs()));
+            if (change.kind() == Change.Kind.CREATE) {
+                keeper.created(now.get());
+            } else {
+                keeper.resumed(now.get());
+            }
         }
         new LinkedHashMap<>(clients).forEach((connection, client) -> {
             if (client.session.equals(change.session()) && change.kind() != Change.Kind.EXPIRE) {
@@ -289,7 +299,18 @@ final class SessionServer implements LeaseKeeper.Host {
     }
 
     @Override
-    public List<Heard> takeHeard() {
+    public OptionalLong stoppedNanos() {
+        return pulse.stoppedAt(System.nanoTime());
+    }
+
+    /** In some runs with random faults, every other leader gets the reports that an earlier release would. */
+    @Override
+    public boolean leaderTakesSilences() {
+        return server.plan().hasOutages() || server.plan().seed() % 3 != 0 || leader.orElse(0) % 2 == 0;
+    }
+
+    @Override
+    public List<Heard> takeHeard(OptionalLong stoppedNanos) {
         List<Heard> taken = List.copyOf(heard);
         heard.clear();
         return taken;

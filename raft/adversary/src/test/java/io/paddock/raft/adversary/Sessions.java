@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** The sessions of an ensemble and their clients. Checks the margin at each expiry, and the age of each read. */
 final class Sessions {
     private static final List<Integer> TIMEOUT_TICKS = List.of(2, 5, 10, 3);
-    private static final long STALE_MS = 10_000;
+    static final long STALE_MS = 10_000;
 
     private final World world;
     private final Plan plan;
@@ -28,11 +28,14 @@ final class Sessions {
     /** When the first server has applied each index. */
     private final NavigableMap<Long, Long> indexByNanos = new TreeMap<>();
 
-    /** The timeouts of the sessions whose clients have died, until they expire. */
-    private final Map<Long, Integer> abandoned = new TreeMap<>();
+    /** The sessions whose clients have died, until they expire. */
+    private final Map<Long, Death> abandoned = new TreeMap<>();
 
     private boolean protectsRunningClients;
     private int expiries;
+
+    /** @param followsMove whether the client has resumed its session, and sent no ping that is clearly a tick later */
+    record Death(int timeoutMs, boolean followsMove) {}
 
     /** The effect of an entry. An expiry has none if the session has another owner, and a move none without it. */
     record Change(Kind kind, Session session) {
@@ -74,11 +77,11 @@ final class Sessions {
         protectsRunningClients = true;
     }
 
-    void abandon(long session, int timeoutMs) {
-        abandoned.put(session, timeoutMs);
+    void abandon(long session, Death death) {
+        abandoned.put(session, death);
     }
 
-    Map<Long, Integer> abandoned() {
+    Map<Long, Death> abandoned() {
         return abandoned;
     }
 

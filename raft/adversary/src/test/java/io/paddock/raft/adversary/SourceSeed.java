@@ -35,6 +35,7 @@ final class SourceSeed {
             SERVER + "ensemble/protocol/LeaseGrant.java",
             SERVER + "ensemble/protocol/LeaseRequest.java",
             SERVER + "ensemble/protocol/SessionReport.java",
+            SERVER + "process/LoopPulse.java",
             SERVER + "process/RestartHandler.java",
             SERVER + "storage/PrivateFiles.java",
             STATE_MACHINE + "session/Owner.java",

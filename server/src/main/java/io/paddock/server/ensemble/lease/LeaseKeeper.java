@@ -5,8 +5,11 @@ import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.lease.LeaseRule.Standing;
 import io.paddock.server.ensemble.protocol.LeaseGrant;
 import io.paddock.server.ensemble.protocol.LeaseRequest;
+import io.paddock.server.ensemble.protocol.LeaseRequest.Silence;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.protocol.SessionReport.Heard;
+import io.paddock.session.Session;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,8 +36,13 @@ public final class LeaseKeeper implements ClientLease {
     private final RaftNode raft;
     private final Host host;
     private final ServerLease lease = new ServerLease();
+    private final SessionSilences silences;
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private volatile SessionClock clock;
+
+    /** The latest term whose leader reads silences. */
+    private volatile long silencesTerm = -1;
+
     private long sentMs = Long.MIN_VALUE;
     private long foundMs;
     private int hurriesLeft;
@@ -52,8 +60,14 @@ public final class LeaseKeeper implements ClientLease {
 
     /** The server around the leases. */
     public interface Host {
+        /** See {@link io.paddock.server.process.LoopPulse#stoppedAt}. */
+        OptionalLong stoppedNanos();
+
         /** Returns the sessions whose clients were heard from since the last call, even if they have left. */
-        List<Heard> takeHeard();
+        List<Heard> takeHeard(OptionalLong stoppedNanos);
+
+        /** Returns whether the leader whose grant has just arrived reads {@link LeaseRequest#silences}. */
+        boolean leaderTakesSilences();
 
         /** See {@link ServerTicks#longestMs}. */
         long longestTickMs();
@@ -87,6 +101,7 @@ public final class LeaseKeeper implements ClientLease {
         this.rule = rule;
         this.raft = raft;
         this.host = host;
+        silences = new SessionSilences(rule);
         clock = new SessionClock(-1, rule, host::longestTickMs, nowMs());
     }
 
@@ -94,6 +109,29 @@ public final class LeaseKeeper implements ClientLease {
     public SessionClock startLeading(long term) {
         clock = new SessionClock(term, rule, host::longestTickMs, nowMs());
         return clock;
+    }
+
+    /** Called on each server when a session was created. */
+    public void created(Session session) {
+        attached(session, 0);
+    }
+
+    /** Called on each server when a session was resumed. The slowest server may take long to notice that. */
+    public void resumed(Session session) {
+        attached(session, rule.isStandalone() ? 0 : rule.staleMs() * host.longestTickMs() / rule.tickMs());
+    }
+
+    private void attached(Session session, long doubtMs) {
+        if (session.owner().server() == self && session.owner().connection() >= firstConnection) {
+            silences.attached(session.id(), session.owner().connection(), session.timeoutMs(), doubtMs, nowMs());
+        } else {
+            silences.forget(session.id());
+        }
+    }
+
+    /** Called on each server when a session has ended. */
+    public void ended(long sessionId) {
+        silences.forget(sessionId);
     }
 
     /** Renews the lease at once, and again until that succeeds. Call it when this server has found a leader. */
@@ -135,22 +173,53 @@ public final class LeaseKeeper implements ClientLease {
             host.leaderSilentMs().ifPresent(silentMs -> lease.renewWithoutGrant(beganMs - silentMs));
             wakeWaiting();
         }
-        List<Heard> heard = host.takeHeard();
+        OptionalLong stoppedNanos = host.stoppedNanos();
+        List<Heard> heard = new ArrayList<>(host.takeHeard(stoppedNanos));
+        long term = raft.term();
         sentMs = nowMs();
-        SessionReport report = lease.report(raft.term(), heard, sentMs);
+        noteSilences(heard, stoppedNanos, term);
+        // Before the first grant of a term, the leader's version is unknown. Such a request covers no time, so a stop
+        // can wait.
+        OptionalLong acknowledgedMs = lease.acknowledgedMs(term);
+        boolean leads = !isFollowingEarlierFormat && raft.isLeaderReady();
+        List<Silence> ages = List.of();
+        if (leads || term == silencesTerm) {
+            ages = silences.report(term, acknowledgedMs.orElse(Long.MIN_VALUE), sentMs);
+        } else if (isFollowingEarlierFormat || acknowledgedMs.isPresent()) {
+            heard.addAll(silences.takeUnread(sentMs));
+        }
+        SessionReport report = lease.report(term, heard, sentMs);
         // A Raft that restarts may already be in a later term than the one that was closed.
         if (!raft.isRunning()) {
             return;
         }
         if (isFollowingEarlierFormat) {
             host.report(report);
-        } else if (raft.isLeaderReady()) {
-            grant(self, new LeaseRequest(report, firstConnection, sentMs, OptionalLong.of(beganMs)))
-                    .ifPresent(this::granted);
-            noteService();
+        } else if (leads) {
+            grant(self, new LeaseRequest(report, firstConnection, sentMs, OptionalLong.of(beganMs), ages))
+                    .ifPresent(this::take);
+            clock.served(lease.startMs(), progressMs, nowMs());
         } else {
-            host.request(new LeaseRequest(report, firstConnection, sentMs, lease.leaderTimeAt(beganMs)));
+            OptionalLong coveredMs = acknowledgedMs.isPresent() ? lease.leaderTimeAt(beganMs) : OptionalLong.empty();
+            host.request(new LeaseRequest(report, firstConnection, sentMs, coveredMs, ages));
         }
+    }
+
+    private void noteSilences(List<Heard> heard, OptionalLong stoppedNanos, long term) {
+        long applied = raft.appliedIndex();
+        // The lease is that of the previous request, so the progress must be as old.
+        long servedMs = Math.min(lease.startMs(), progressMs);
+        if (applied != appliedIndex || applied >= raft.lastIndex()) {
+            appliedIndex = applied;
+            progressMs = sentMs;
+        }
+        if (stoppedNanos.isPresent()) {
+            servedMs = Math.min(servedMs, TimeUnit.NANOSECONDS.toMillis(stoppedNanos.getAsLong()));
+        }
+        silences.served(lease.startTerm(), servedMs);
+        silences.heard(heard, term, sentMs);
+        stoppedNanos.ifPresent(nanos -> silences.stopped(TimeUnit.NANOSECONDS.toMillis(nanos)));
+        silences.prune();
     }
 
     /** A follower takes its first lease only when the others know for how long it will serve with it. */
@@ -161,22 +230,14 @@ public final class LeaseKeeper implements ClientLease {
                 && unannouncedRenewals++ < UNANNOUNCED_RENEWALS_MAX;
     }
 
-    private void noteService() {
-        long nowMs = nowMs();
-        long applied = raft.appliedIndex();
-        if (applied != appliedIndex || applied >= raft.lastIndex()) {
-            appliedIndex = applied;
-            progressMs = nowMs;
-        }
-        clock.served(lease.startMs(), progressMs, nowMs);
-    }
-
     /** Records the report of a server, and returns its lease if this server leads the same term and hears a quorum. */
     public Optional<LeaseGrant> grant(int server, LeaseRequest request) {
         SessionClock current = clock;
         if (request.report().term() != current.term()) {
             return Optional.empty();
         }
+        // The ages come first: the report may prove a silence that they excuse.
+        current.silent(server, request.silences(), nowMs());
         long nowMs = record(current, server, request.firstConnection(), request.report(), request.coveredMs());
         return raft.quorumContact(current.term(), server)
                 .map(contact ->
@@ -199,6 +260,13 @@ public final class LeaseKeeper implements ClientLease {
 
     /** Takes the leader's answer to a request. */
     public void granted(LeaseGrant grant) {
+        if (host.leaderTakesSilences()) {
+            silencesTerm = grant.term();
+        }
+        take(grant);
+    }
+
+    private void take(LeaseGrant grant) {
         lease.renew(grant, nowMs());
         noteApplied();
     }

@@ -40,10 +40,15 @@ public record LeaseRule(long tickMs, long syncLimitMs, boolean isStandalone) {
      * @param staleMs the time since the start of the newest lease whose entries the server has applied
      */
     public Standing standing(int timeoutMs, long ageMs, long staleMs) {
-        if (ageMs > lapseMs(timeoutMs) || staleMs > Math.max(STALE_MS_MIN, lapseMs(ANY_TIMEOUT))) {
+        if (ageMs > lapseMs(timeoutMs) || staleMs > staleMs()) {
             return Standing.LAPSED;
         }
         return ageMs > holdMs(timeoutMs) ? Standing.HELD : Standing.SERVED;
+    }
+
+    /** Returns for how long a server keeps its clients without applying the entries that its leases name. */
+    long staleMs() {
+        return Math.max(STALE_MS_MIN, lapseMs(ANY_TIMEOUT));
     }
 
     /** Returns the age of a lease after which a server sends nothing to such a client. */

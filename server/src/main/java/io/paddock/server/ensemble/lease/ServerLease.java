@@ -38,6 +38,10 @@ public final class ServerLease {
     @GuardedBy("this")
     private OptionalLong leadMs = OptionalLong.empty();
 
+    /** The term of the grant that has set {@link #startMs}. */
+    @GuardedBy("this")
+    private long startTerm = -1;
+
     private volatile long startMs = NEVER_MS;
     private volatile long currentMs = NEVER_MS;
 
@@ -65,6 +69,11 @@ public final class ServerLease {
                         .toList());
     }
 
+    /** Returns when the newest request was sent that the leader of this term has answered, if there is one. */
+    synchronized OptionalLong acknowledgedMs(long ofTerm) {
+        return ofTerm == term && acknowledgedMs != NEVER_MS ? OptionalLong.of(acknowledgedMs) : OptionalLong.empty();
+    }
+
     /** Returns a time that the clock of the last report's leader had reached at {@code ownMs}, if that is known. */
     public synchronized OptionalLong leaderTimeAt(long ownMs) {
         return leadMs.isPresent() ? OptionalLong.of(ownMs + leadMs.getAsLong()) : leadMs;
@@ -75,7 +84,10 @@ public final class ServerLease {
         if (grant.term() == term && grant.sentMs() > acknowledgedMs) {
             acknowledgedMs = grant.sentMs();
             leadMs = OptionalLong.of(grant.leaderMs() - nowMs);
-            startMs = Math.max(startMs, grant.sentMs() - grant.ageMs());
+            if (grant.sentMs() - grant.ageMs() > startMs) {
+                startMs = grant.sentMs() - grant.ageMs();
+                startTerm = term;
+            }
             if (unapplied.size() < UNAPPLIED_MAX) {
                 unapplied.add(new Unapplied(grant.index(), grant.sentMs() - grant.ageMs()));
             }
@@ -103,6 +115,11 @@ public final class ServerLease {
     /** Returns the start of the lease. The leader has heard this server since, and no successor was elected before. */
     public long startMs() {
         return startMs;
+    }
+
+    /** Returns the term of the leader that has granted the lease. */
+    synchronized long startTerm() {
+        return startTerm;
     }
 
     /** Returns the start of the newest lease whose entries this server has applied. */

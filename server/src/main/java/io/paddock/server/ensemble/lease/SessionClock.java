@@ -1,15 +1,18 @@
 package io.paddock.server.ensemble.lease;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.server.ensemble.protocol.LeaseRequest.Silence;
 import io.paddock.server.ensemble.protocol.SessionReport.Heard;
 import io.paddock.session.Owner;
 import io.paddock.session.Session;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
@@ -20,6 +23,8 @@ import java.util.function.LongSupplier;
  * <p>A session's clock runs only while the ensemble would accept its client: the leader holds a lease itself, and entries
  * are applied. That also excludes the time in which the leader's process was suspended. The servers report only the silence
  * that they have not caused, see {@link io.paddock.server.request.ClientSilence}.
+ *
+ * <p>A new leader starts each session from its full timeout, until its server reports its {@link SessionSilences age}.
  *
  * <p>Thread-safe. The time is an argument, in ms of a monotonic clock.
  */
@@ -56,6 +61,13 @@ public final class SessionClock {
     @GuardedBy("this")
     private boolean isComplete;
 
+    /** The ages that have arrived before {@link #isComplete}. Their servers do not repeat them. */
+    @GuardedBy("this")
+    private final List<Age> earlyAges = new ArrayList<>();
+
+    @GuardedBy("this")
+    private final Set<Long> earlyHeard = new HashSet<>();
+
     /** No session can expire before this time. */
     @GuardedBy("this")
     private long dueMs = NEVER_MS;
@@ -68,6 +80,9 @@ public final class SessionClock {
         private Owner owner;
         /** A late request can move a session away from its client, whose server need not notice that. */
         private List<Owner> others;
+
+        /** Whether the session is older than the term, and nothing is known about its client yet. */
+        private boolean isPresumed;
 
         Activity(long heardMs, Session session, List<Owner> others) {
             this.heardMs = heardMs;
@@ -91,6 +106,9 @@ public final class SessionClock {
      * @param coveredMs they have every session that it has heard from before this time
      */
     private record Reporter(long arrivedMs, long coveredMs) {}
+
+    /** A client's silence as it has arrived from a server. */
+    private record Age(int server, Silence silence, long arrivedMs) {}
 
     /**
      * Creates an empty clock for a leader that has just become ready.
@@ -122,6 +140,7 @@ public final class SessionClock {
             boolean hasMoved = activity.owner.server() != session.owner().server();
             activity.heardMs =
                     Math.max(activity.heardMs, nowMs + (hasMoved ? slowest().stepMs() : 0));
+            activity.isPresumed = false;
             activity.mayBeAt(activity.owner);
             activity.owner = session.owner();
             activity.timeoutMs = session.timeoutMs();
@@ -140,8 +159,12 @@ public final class SessionClock {
         for (Heard session : heard) {
             Activity activity = sessions.get(session.sessionId());
             if (activity == null) {
+                if (!isComplete) {
+                    earlyHeard.add(session.sessionId());
+                }
                 continue;
             }
+            activity.isPresumed = false;
             activity.heardMs = Math.max(activity.heardMs, nowMs);
             if (activity.owner.server() == server && activity.owner.connection() == session.owner()) {
                 activity.others = List.of();
@@ -157,6 +180,47 @@ public final class SessionClock {
                         (one, other) -> new Reporter(
                                 Math.max(one.arrivedMs(), other.arrivedMs()),
                                 Math.max(one.coveredMs(), other.coveredMs())));
+    }
+
+    /** Records for how long clients of a server have been silent. The time on the way does not count. */
+    public synchronized void silent(int server, List<Silence> silences, long nowMs) {
+        if (!silences.isEmpty()) {
+            // The ages leave out an outage already.
+            served(leaseMs, servedMs, nowMs);
+        }
+        for (Silence silence : silences) {
+            Age age = new Age(server, silence, nowMs);
+            if (isComplete) {
+                take(age);
+            } else {
+                earlyAges.add(age);
+            }
+        }
+    }
+
+    /**
+     * Only the owner's age can shorten a session, and only the timeout that this leader has presumed. A client whose handshake
+     * has waited for the election has a step to complete it.
+     */
+    @GuardedBy("this")
+    private void take(Age age) {
+        Activity activity = sessions.get(age.silence().sessionId());
+        if (activity == null) {
+            return;
+        }
+        Owner place = new Owner(age.server(), age.silence().owner());
+        long sinceMs = age.arrivedMs() - age.silence().ageMs();
+        if (activity.isPresumed && activity.owner.equals(place)) {
+            activity.heardMs = Math.max(sinceMs, startMs + slowest().stepMs() - activity.timeoutMs);
+            activity.others = List.of();
+        } else {
+            activity.heardMs = Math.max(activity.heardMs, Math.min(sinceMs, age.arrivedMs()));
+            if (!activity.owner.equals(place)) {
+                activity.mayBeAt(place);
+            }
+        }
+        activity.isPresumed = false;
+        dueMs = Math.min(dueMs, activity.heardMs + activity.timeoutMs);
     }
 
     private LeaseRule slowest() {
@@ -230,13 +294,14 @@ public final class SessionClock {
 
     /** Returns the sessions that have expired. {@code all} must include those that were attached before {@code nowMs}. */
     public synchronized List<Session> expired(Iterable<Session> all, long nowMs) {
-        isComplete = true;
+        if (!isComplete) {
+            complete(all, nowMs);
+        }
         LeaseRule slowest = slowest();
         List<Session> expired = new ArrayList<>();
         int longestMs = 0;
         for (Session session : all) {
-            Activity activity =
-                    sessions.computeIfAbsent(session.id(), id -> new Activity(nowMs, session, List.of(UNKNOWN)));
+            Activity activity = activityOf(session, nowMs);
             long endMs = activity.heardMs + session.timeoutMs();
             if (nowMs > endMs
                     && accepts(session.timeoutMs(), nowMs)
@@ -249,6 +314,30 @@ public final class SessionClock {
         long oldestMs = nowMs - slowest.graceMs(longestMs);
         reporters.values().forEach(starts -> starts.values().removeIf(start -> start.arrivedMs() < oldestMs));
         return expired;
+    }
+
+    @GuardedBy("this")
+    private void complete(Iterable<Session> all, long nowMs) {
+        for (Session session : all) {
+            activityOf(session, nowMs);
+        }
+        for (Age age : earlyAges) {
+            take(age);
+        }
+        earlyAges.clear();
+        earlyHeard.clear();
+        isComplete = true;
+    }
+
+    @GuardedBy("this")
+    private Activity activityOf(Session session, long nowMs) {
+        Activity activity = sessions.get(session.id());
+        if (activity == null) {
+            activity = new Activity(nowMs, session, List.of(UNKNOWN));
+            activity.isPresumed = !earlyHeard.contains(session.id());
+            sessions.put(session.id(), activity);
+        }
+        return activity;
     }
 
     @GuardedBy("this")

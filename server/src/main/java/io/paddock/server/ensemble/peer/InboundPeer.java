@@ -11,6 +11,7 @@ import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.admission.RollbackCounters;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
+import io.paddock.server.ensemble.protocol.LeaseVersion;
 import io.paddock.server.ensemble.protocol.OtherVersionException;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
@@ -188,7 +189,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 }
             }
             case SESSION_REPORT -> host.handler().onSessionReport(server, ((PeerMessage.Sessions) message).report());
-            case LEASE_REQUEST -> renew(context, (PeerMessage.Renewal) message);
+            case LEASE_REQUEST, LEASE_REQUEST_2 -> renew(context, (PeerMessage.Renewal) message);
             case PING -> Connections.send(context.channel(), new PeerMessage.Pong());
             case STATUS_REQUEST ->
                 Connections.send(
@@ -240,6 +241,10 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     }
 
     private void answer(ChannelHandlerContext context, PeerMessage.Question question) {
+        if (question.equals(LeaseVersion.QUESTION)) {
+            Connections.send(context.channel(), LeaseVersion.CONFIRMATION);
+            return;
+        }
         host.blocking().execute(() -> {
             Bytes answer = QuestionCodec.answer(question.bytes(), host.handler());
             Connections.send(context.channel(), new PeerMessage.StatusReply(answer));

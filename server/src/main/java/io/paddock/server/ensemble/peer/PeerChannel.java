@@ -299,10 +299,15 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     /** Requests a lease from the leader, if there is a connection. {@link PeerHandler#onLease} gets the reply. */
     public void request(LeaseRequest request) {
         transport.onLoop(() -> {
-            if (link.send(new PeerMessage.Renewal(request))) {
+            if (link.request(request)) {
                 bypass.requested(request);
             }
         });
+    }
+
+    /** Returns whether the leader whose grant has just arrived reads {@link LeaseRequest#silences}. */
+    public boolean leaderTakesSilences() {
+        return link.takesSilences();
     }
 
     /** Requests the {@link PeerHandler#status} of another server, and records its mark. Fails for a server of another ensemble. */

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.protocol;
 
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -10,5 +11,25 @@ import java.util.OptionalLong;
  * @param sentMs by the sender's monotonic clock
  * @param coveredMs a time of the leader's clock before which the sender has heard from no other session. Empty before its
  *     first grant in the term
+ * @param silences empty unless the leader has {@link LeaseVersion version 2}
  */
-public record LeaseRequest(SessionReport report, long firstConnection, long sentMs, OptionalLong coveredMs) {}
+public record LeaseRequest(
+        SessionReport report, long firstConnection, long sentMs, OptionalLong coveredMs, List<Silence> silences) {
+
+    public LeaseRequest {
+        silences = List.copyOf(silences);
+    }
+
+    /** Creates a request that every leader can read. */
+    public LeaseRequest(SessionReport report, long firstConnection, long sentMs, OptionalLong coveredMs) {
+        this(report, firstConnection, sentMs, coveredMs, List.of());
+    }
+
+    /**
+     * For how long a client has been silent.
+     *
+     * @param owner the number of its connection
+     * @param ageMs without the time in which the sender could not have heard it. Negative while its clock has not started
+     */
+    public record Silence(long sessionId, long owner, long ageMs) {}
+}

@@ -38,7 +38,7 @@ public final class PeerCodec {
             case BATCH ->
                 out.writeBytes(((PeerMessage.ForwardedBatch) message).bytes().array());
             case SESSION_REPORT -> encodeReport(((PeerMessage.Sessions) message).report(), out);
-            case LEASE_REQUEST -> encodeRenewal(((PeerMessage.Renewal) message).request(), out);
+            case LEASE_REQUEST, LEASE_REQUEST_2 -> encodeRenewal(((PeerMessage.Renewal) message).request(), out);
             case LEASE_GRANT -> encodeGrant(((PeerMessage.Lease) message).grant(), out);
             case STATUS_REPLY ->
                 out.writeBytes(((PeerMessage.StatusReply) message).bytes().array());
@@ -93,6 +93,14 @@ public final class PeerCodec {
         out.writeLong(request.sentMs());
         out.writeLong(request.coveredMs().orElse(NO_TIME));
         encodeReport(request.report(), out);
+        if (!request.silences().isEmpty()) {
+            out.writeInt(request.silences().size());
+            for (LeaseRequest.Silence silence : request.silences()) {
+                out.writeLong(silence.sessionId());
+                out.writeLong(silence.owner());
+                out.writeLong(silence.ageMs());
+            }
+        }
     }
 
     private static void encodeGrant(LeaseGrant grant, ByteBuf out) {
@@ -164,7 +172,7 @@ public final class PeerCodec {
             case BATCH -> new PeerMessage.ForwardedBatch(readRest(in));
             case NOT_LEADER -> new PeerMessage.NotLeader();
             case SESSION_REPORT -> new PeerMessage.Sessions(decodeReport(in));
-            case LEASE_REQUEST -> new PeerMessage.Renewal(decodeRenewal(in));
+            case LEASE_REQUEST, LEASE_REQUEST_2 -> new PeerMessage.Renewal(decodeRenewal(kind, in));
             case LEASE_GRANT -> new PeerMessage.Lease(decodeGrant(in));
             case PING -> new PeerMessage.Ping();
             case PONG -> new PeerMessage.Pong();
@@ -220,7 +228,7 @@ public final class PeerCodec {
         return new SessionReport(term, sessions);
     }
 
-    private static LeaseRequest decodeRenewal(ByteBuf in) {
+    private static LeaseRequest decodeRenewal(PeerMessage.Kind kind, ByteBuf in) {
         need(in, 3 * Long.BYTES);
         long firstConnection = in.readLong();
         long sentMs = in.readLong();
@@ -229,7 +237,18 @@ public final class PeerCodec {
                 decodeReport(in),
                 firstConnection,
                 sentMs,
-                coveredMs == NO_TIME ? OptionalLong.empty() : OptionalLong.of(coveredMs));
+                coveredMs == NO_TIME ? OptionalLong.empty() : OptionalLong.of(coveredMs),
+                kind == PeerMessage.Kind.LEASE_REQUEST_2 ? decodeSilences(in) : List.of());
+    }
+
+    private static List<LeaseRequest.Silence> decodeSilences(ByteBuf in) {
+        int count = need(in, Integer.BYTES).readInt();
+        checkCount(count, in.readableBytes() / (3 * Long.BYTES));
+        List<LeaseRequest.Silence> silences = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            silences.add(new LeaseRequest.Silence(in.readLong(), in.readLong(), in.readLong()));
+        }
+        return silences;
     }
 
     private static LeaseGrant decodeGrant(ByteBuf in) {

@@ -34,7 +34,8 @@ public sealed interface PeerMessage {
         INVITATION(20),
         LEASE_REQUEST(21),
         LEASE_GRANT(22),
-        SNAPSHOT_RESUMPTION(23);
+        SNAPSHOT_RESUMPTION(23),
+        LEASE_REQUEST_2(24);
 
         private final int code;
 
@@ -128,7 +129,7 @@ public sealed interface PeerMessage {
     record Renewal(LeaseRequest request) implements PeerMessage {
         @Override
         public Kind kind() {
-            return Kind.LEASE_REQUEST;
+            return request.silences().isEmpty() ? Kind.LEASE_REQUEST : Kind.LEASE_REQUEST_2;
         }
     }
 

@@ -57,6 +57,11 @@ public final class EntryApplier {
         /** A session was created or has a new owner. */
         void attached(Session session);
 
+        /** Replaces {@link #attached} for a session that was created. */
+        default void created(Session session) {
+            attached(session);
+        }
+
         /** A session has ended. */
         void ended(long sessionId);
     }
@@ -241,7 +246,11 @@ public final class EntryApplier {
             endHere(outcome.closed(), step);
         } else if (outcome.error() == ErrorCode.OK && outcome.result().kind() == Result.Kind.SESSION) {
             Session session = ((Result.Attached) outcome.result()).session();
-            sessions.attached(session);
+            if (step.request().command().kind() == Command.Kind.CREATE_SESSION) {
+                sessions.created(session);
+            } else {
+                sessions.attached(session);
+            }
             moveAway(session);
         }
     }

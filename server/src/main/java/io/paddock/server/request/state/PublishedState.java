@@ -171,12 +171,12 @@ public final class PublishedState {
     /**
      * Returns the connections whose clients were heard from since the last call, closed ones first. Only for one thread.
      *
-     * @param stoppedNanos see {@link ConnectedClient#takeHeard}
+     * @param stoppedNanos concerns only closed connections, see {@link ConnectedClient#takeHeard}
      */
     public List<ConnectedClient> takeHeard(OptionalLong stoppedNanos) {
         List<ConnectedClient> open = new ArrayList<>();
         for (ConnectedClient client : attached.values()) {
-            if (client.takeHeard(stoppedNanos)) {
+            if (client.takeHeard(OptionalLong.empty())) {
                 open.add(client);
             }
         }

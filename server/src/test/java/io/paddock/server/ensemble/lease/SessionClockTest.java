@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.ensemble.protocol.LeaseRequest.Silence;
 import io.paddock.server.ensemble.protocol.SessionReport.Heard;
 import io.paddock.session.Owner;
 import io.paddock.session.Session;
@@ -122,6 +123,66 @@ final class SessionClockTest {
 
         assertThat(expired(15_000)).isEmpty();
         assertThat(expired(15_001)).hasSize(1);
+    }
+
+    @Test
+    void aNewLeaderGoesOnFromTheAgeThatTheOwnerReports() {
+        lead(RULE, 9_000);
+        assertThat(expired(9_000)).isEmpty();
+        silent(FIRST, 1_000, 9_500);
+
+        report(FIRST, 12_500, false);
+        assertThat(expired(12_500)).isEmpty();
+        report(FIRST, 12_501, false);
+        assertThat(expired(12_501)).hasSize(1);
+    }
+
+    @Test
+    void anAgeThatPrecedesTheFirstSearchCountsButLeavesAStepForAHandshake() {
+        lead(RULE, 9_000);
+        silent(FIRST, 60_000, 9_100);
+
+        report(FIRST, 11_000, false);
+        assertThat(expired(11_000)).isEmpty();
+        report(FIRST, 11_001, false);
+        assertThat(expired(11_001)).hasSize(1);
+    }
+
+    @Test
+    void theAgeAtAnotherConnectionShortensNothing() {
+        lead(RULE, 9_000);
+        silent(SECOND, 60_000, 9_100);
+        silent(new Owner(1, 100), 60_000, 9_100);
+        assertThat(expired(9_100)).isEmpty();
+
+        report(FIRST, 15_000, false);
+
+        assertThat(expired(15_000)).isEmpty();
+    }
+
+    @Test
+    void aDelayedAgeDoesNotUndoASignOfLife() {
+        lead(RULE, 9_000);
+        report(FIRST, 9_100, true);
+        silent(FIRST, 60_000, 9_200);
+        assertThat(expired(9_200)).isEmpty();
+
+        report(FIRST, 13_000, false);
+
+        assertThat(expired(13_000)).isEmpty();
+    }
+
+    @Test
+    void theAgeAfterAPauseOfAServerExtendsASessionByThatPause() {
+        report(FIRST, 1_000, true);
+        assertThat(expired(4_000)).isEmpty();
+
+        silent(FIRST, 1_000, 4_000);
+
+        report(FIRST, 7_000, false);
+        assertThat(expired(7_000)).isEmpty();
+        report(FIRST, 7_001, false);
+        assertThat(expired(7_001)).hasSize(1);
     }
 
     @Test
@@ -261,6 +322,10 @@ final class SessionClockTest {
     private void report(Owner at, long nowMs, boolean isHeard) {
         List<Heard> heard = isHeard ? List.of(new Heard(ID, at.connection())) : List.of();
         clock.reported(at.server(), 100, heard, OptionalLong.of(nowMs), nowMs);
+    }
+
+    private void silent(Owner at, long ageMs, long nowMs) {
+        clock.silent(at.server(), List.of(new Silence(ID, at.connection(), ageMs)), nowMs);
     }
 
     private void lead(LeaseRule rule, long nowMs) {

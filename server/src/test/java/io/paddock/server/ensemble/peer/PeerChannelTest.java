@@ -155,6 +155,26 @@ class PeerChannelTest {
     }
 
     @Test
+    void aLeaderConfirmsThatItTakesSilencesBeforeItsFirstGrant() throws IOException {
+        try (TestPeer leader = TestPeer.start(1, all, directory);
+                TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
+            follow(follower, 1);
+            SessionReport report = new SessionReport(4, List.of());
+            assertThat(follower.channel().leaderTakesSilences()).isFalse();
+
+            follower.channel().request(new LeaseRequest(report, 1, 77, OptionalLong.empty()));
+            Wait.until("a lease", () -> follower.events().contains("lease " + new LeaseGrant(4, 77, 2, 0, 0)));
+
+            assertThat(follower.channel().leaderTakesSilences()).isTrue();
+            List<LeaseRequest.Silence> silences = List.of(new LeaseRequest.Silence(17, 1, 5));
+            follower.channel().request(new LeaseRequest(report, 1, 78, OptionalLong.empty(), silences));
+            Wait.until("another", () -> follower.events().contains("lease " + new LeaseGrant(4, 78, 2, 0, 0)));
+            assertThat(leader.events()).doesNotContain("up 2");
+            assertThat(follower.events()).doesNotContain("down 1");
+        }
+    }
+
+    @Test
     void sessionReportsAndStatusRequestsArrive() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
                 TestPeer follower = TestPeer.start(2, all, directory).admitted()) {

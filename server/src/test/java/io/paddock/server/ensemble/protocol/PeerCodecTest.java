@@ -54,7 +54,15 @@ class PeerCodecTest {
                     new SessionReport(7, List.of(new SessionReport.Heard(8, 9))), 1, -2, OptionalLong.of(3))),
             new PeerMessage.Renewal(new LeaseRequest(new SessionReport(7, List.of()), 1, 2, OptionalLong.empty())),
             new PeerMessage.Lease(new LeaseGrant(7, 2, 3, 4, 5)),
-            new PeerMessage.SnapshotResumption(Map.of(new PeerMessage.SnapshotFile("9.sst", 16), 3L)));
+            new PeerMessage.SnapshotResumption(Map.of(new PeerMessage.SnapshotFile("9.sst", 16), 3L)),
+            new PeerMessage.Renewal(new LeaseRequest(
+                    new SessionReport(7, List.of(new SessionReport.Heard(8, 9))),
+                    1,
+                    2,
+                    OptionalLong.of(3),
+                    List.of(new LeaseRequest.Silence(10, 11, 12), new LeaseRequest.Silence(-1, 13, -14)))),
+            LeaseVersion.QUESTION,
+            LeaseVersion.CONFIRMATION);
 
     @Test
     void everyKindIsCovered() {
@@ -62,7 +70,8 @@ class PeerCodecTest {
         ONE_OF_EACH.forEach(message -> kinds.add(message.kind()));
 
         assertThat(kinds).isEqualTo(EnumSet.allOf(PeerMessage.Kind.class));
-        assertThat(PeerMessage.class.getPermittedSubclasses()).hasSameSizeAs(kinds);
+        assertThat(ONE_OF_EACH.stream().<Class<?>>map(Object::getClass))
+                .containsOnly(PeerMessage.class.getPermittedSubclasses());
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.paddock.cluster.faults.network.Network;
 import io.paddock.cluster.faults.network.Way;
 import io.paddock.cluster.faults.sessions.Holders.Order;
 import io.paddock.cluster.faults.sessions.Life.Role;
+import io.paddock.cluster.faults.stall.Baseline;
 import io.paddock.cluster.faults.stall.StalledEnsemble;
 import io.paddock.cluster.faults.stall.TimedWriter;
 import java.io.IOException;
@@ -38,10 +39,16 @@ final class Faults {
     /** Longer than any election timeout at the default tick. */
     private static final Duration PAUSE_MIN = Duration.ofSeconds(2);
 
+    /** The service between so many hiccups is longer than a long session and two ticks. */
+    private static final int HICCUPS = 7;
+
+    private static final int TICKS_BETWEEN_HICCUPS = 3;
+
     private final Stage stage;
     private final StalledEnsemble ensemble;
     private final TimedWriter writer;
     private final List<Blackout> blackouts = new ArrayList<>();
+    private final List<Span> hiccups = new ArrayList<>();
 
     /** Causes no fault yet. The writer must write continuously. */
     Faults(Stage stage, TimedWriter writer) {
@@ -52,6 +59,57 @@ final class Faults {
 
     List<Blackout> blackouts() {
         return List.copyOf(blackouts);
+    }
+
+    List<Span> hiccups() {
+        return List.copyOf(hiccups);
+    }
+
+    /** Each hiccup is long enough to replace the leader. They end when the dead clients have lost their locks. */
+    void repeatHiccups() throws IOException, InterruptedException, KeeperException {
+        Duration session = stage.limits().ticks(Stage.LONG_TICKS);
+        for (int id : ensemble.ids()) {
+            stage.killHolder("the client that died at server " + id, id, session);
+        }
+        Duration length = stage.limits().ticks(5).dividedBy(4);
+        for (int i = 0; i < HICCUPS * stage.limits().allowance() && hasDeadHolder(); i++) {
+            stage.hold(stage.limits()
+                    .ticks(TICKS_BETWEEN_HICCUPS)
+                    .minusMillis(stage.scene().stretch() * 300L));
+            int leader = Baseline.await(ensemble.servers(), stage.limits().nextStep())
+                    .leader();
+            long beginNanos = System.nanoTime();
+            try {
+                hiccup(leader, length);
+                ensemble.awaitRecovery();
+            } finally {
+                hiccups.add(new Span(beginNanos, System.nanoTime()));
+            }
+        }
+    }
+
+    private boolean hasDeadHolder() {
+        return stage.holders().lives(Long.MAX_VALUE).stream()
+                .anyMatch(life ->
+                        life.deathNanos().isPresent() && life.lock().freeNanos().isEmpty());
+    }
+
+    private void hiccup(int id, Duration length) throws IOException, InterruptedException {
+        if (stage.scene().kind() == SessionCase.RECURRING_PAUSES) {
+            ensemble.server(id).pause();
+            try {
+                stage.hold(length);
+            } finally {
+                ensemble.server(id).resume();
+            }
+        } else {
+            setDisks(List.of(id), Disk.STALLS);
+            try {
+                stage.hold(length);
+            } finally {
+                setDisks(List.of(id), Disk.WORKS);
+            }
+        }
     }
 
     void breakQuorum() throws IOException, InterruptedException {

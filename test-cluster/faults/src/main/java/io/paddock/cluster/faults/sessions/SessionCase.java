@@ -17,7 +17,9 @@ public enum SessionCase {
     SHARED_PAUSE(Strain.PAUSE, "all servers are suspended, three times"),
     NO_QUORUM(Strain.FAULT, "one follower is suspended, and the disks of the others stall"),
     STALLED_DISKS(Strain.FAULT, "all disks stall while a session is due, and then another client dies"),
-    MIXED_TICKS(Strain.FAULT, "a follower with three times the tick is cut off");
+    MIXED_TICKS(Strain.FAULT, "a follower with three times the tick is cut off"),
+    RECURRING_PAUSES(Strain.FAULT, "a client dies at each server, and then each leader is suspended for a moment"),
+    RECURRING_STALLS(Strain.FAULT, "the same, but only the leader's disk stalls");
 
     private final Strain strain;
     private final String meaning;
@@ -69,7 +71,9 @@ public enum SessionCase {
                     SHARED_PAUSE,
                     NO_QUORUM,
                     STALLED_DISKS,
-                    MIXED_TICKS -> List.of();
+                    MIXED_TICKS,
+                    RECURRING_PAUSES,
+                    RECURRING_STALLS -> List.of();
         };
     }
 }

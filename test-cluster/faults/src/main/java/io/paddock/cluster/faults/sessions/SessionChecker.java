@@ -117,7 +117,7 @@ final class SessionChecker {
                 life,
                 String.format(
                         Locale.ROOT,
-                        "still had its lock %,d ms after its death, the last election and the return of service; the limit is %,d ms",
+                        "still had its lock after %,d ms of service since its death or the last outage; the limit is %,d ms",
                         ms(lingeredNanos),
                         ms(limitNanos)));
     }
@@ -130,12 +130,35 @@ final class SessionChecker {
                 startNanos = Math.max(startNanos, blackout.returnedNanos());
             }
         }
-        for (long electedNanos : history.elections()) {
-            if (electedNanos <= life.lock().freeNanos().orElse(Long.MAX_VALUE)) {
-                startNanos = Math.max(startNanos, electedNanos);
+        List<Span> stops = stops();
+        for (Span stop : stops) {
+            boolean mayDisconnect =
+                    stop.endNanos() - stop.beginNanos() > life.timeout().toNanos() * 2 / 3;
+            if (mayDisconnect && stop.beginNanos() <= heldNanos) {
+                startNanos = Math.max(startNanos, stop.endNanos());
             }
         }
-        return Math.max(0, heldNanos - startNanos);
+        Span lingering = new Span(startNanos, Math.max(startNanos, heldNanos));
+        long stoppedNanos = stops.stream().mapToLong(lingering::commonNanos).sum();
+        return Math.max(0, heldNanos - startNanos - stoppedNanos);
+    }
+
+    /**
+     * Returns the times that stop the clocks: each hiccup from the last renewal of the leases before it, and a tick before each
+     * other election.
+     */
+    private List<Span> stops() {
+        long tickNanos = limits.ticks(1).toNanos();
+        List<Span> stops = new ArrayList<>();
+        history.hiccups()
+                .forEach(hiccup -> stops.add(new Span(hiccup.beginNanos() - tickNanos / 2, hiccup.endNanos())));
+        for (long electedNanos : history.elections()) {
+            Span election = new Span(electedNanos - tickNanos, electedNanos);
+            if (stops.stream().allMatch(stop -> stop.commonNanos(election) == 0)) {
+                stops.add(election);
+            }
+        }
+        return stops;
     }
 
     /** A client leaves a server that is silent for two pings. If its own process misses one, the server is not to blame. */

@@ -177,6 +177,7 @@ public final class SessionTrial {
             case NO_QUORUM -> faults.breakQuorum();
             case STALLED_DISKS -> faults.stallDisks();
             case MIXED_TICKS -> faults.cutOff();
+            case RECURRING_PAUSES, RECURRING_STALLS -> faults.repeatHiccups();
         }
     }
 
@@ -196,6 +197,7 @@ public final class SessionTrial {
                 scene.kind().strain(),
                 stage.holders().lives(endNanos),
                 faults.blackouts(),
+                faults.hiccups(),
                 observer.elections(),
                 backlog());
     }

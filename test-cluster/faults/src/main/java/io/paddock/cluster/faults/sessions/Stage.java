@@ -70,11 +70,15 @@ record Stage(
 
     /** Lets a new client take a lock and die. */
     void killHolder(String name) throws IOException, InterruptedException, KeeperException {
+        killHolder(name, parts.observed(), limits.ticks(SHORT_TICKS));
+    }
+
+    void killHolder(String name, int server, Duration session)
+            throws IOException, InterruptedException, KeeperException {
         String path = holders.newLock();
-        Duration session = limits.ticks(SHORT_TICKS);
         long heardNanos;
-        try (RawClient client = RawClient.openSession(
-                ensemble.server(parts.observed()).address(), Math.toIntExact(session.toMillis()))) {
+        try (RawClient client =
+                RawClient.openSession(ensemble.server(server).address(), Math.toIntExact(session.toMillis()))) {
             heardNanos = System.nanoTime();
             Received.Reply reply = client.call(
                     Requests.create(1, path + "/lock", "", CreateMode.EPHEMERAL.toFlag()), limits.nextStep());

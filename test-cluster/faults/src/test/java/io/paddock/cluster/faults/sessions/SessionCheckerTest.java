@@ -21,6 +21,7 @@ final class SessionCheckerTest {
     private final List<Journal.Entry> notices = new ArrayList<>();
     private final List<Span> pauses = new ArrayList<>();
     private final List<Blackout> blackouts = new ArrayList<>();
+    private final List<Span> hiccups = new ArrayList<>();
     private final List<Long> elections = new ArrayList<>();
     private Strain strain = Strain.FAULT;
     private Role role = Role.QUIET;
@@ -131,11 +132,24 @@ final class SessionCheckerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 26000, 0", "0, 26001, 1", "20000, 30000, 0", "20000, 30001, 1"})
-    void theTimeForAnExpiryBeginsWithTheLatestOfDeathElectionAndService(long electedMs, long heldMs, int violations) {
+    @CsvSource({"0, 26000, 0", "0, 26001, 1", "20000, 28000, 0", "20000, 28001, 1"})
+    void theTimeForAnExpiryBeginsWithTheReturnOfServiceAndAnElectionOnlyStopsIt(
+            long electedMs, long heldMs, int violations) {
         notice(Notice.LOST, 1_000);
         blackout(2_000, 15_000, 16_000);
         elections.add(nanos(electedMs));
+
+        assertThat(checks(heldAt(heldMs))).hasSize(violations);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, 17000, 0", "2000, 17001, 1", "3500, 23500, 0", "3500, 23501, 1"})
+    void aHiccupStopsTheTimeForAnExpiryUnlessItCanDisconnectTheClient(long lengthMs, long heldMs, int violations) {
+        notice(Notice.LOST, 1_000);
+        for (long beginMs : List.of(3_000L, 10_000L)) {
+            hiccups.add(new Span(nanos(beginMs), nanos(beginMs + lengthMs)));
+            elections.add(nanos(beginMs + lengthMs));
+        }
 
         assertThat(checks(heldAt(heldMs))).hasSize(violations);
     }
@@ -214,7 +228,7 @@ final class SessionCheckerTest {
     private SessionChecker checker(Sighting lock) {
         Life life = new Life("the holder", role, Duration.ofSeconds(6), notices, pauses, lock);
         return new SessionChecker(
-                new SessionHistory(strain, List.of(life), blackouts, elections, backlog),
+                new SessionHistory(strain, List.of(life), blackouts, hiccups, elections, backlog),
                 new SessionLimits(Duration.ofSeconds(2), allowance, Duration.ofSeconds(6)));
     }
 
