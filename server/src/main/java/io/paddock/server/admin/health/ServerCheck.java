@@ -27,6 +27,7 @@ final class ServerCheck {
 
     private static final long CLIENT_MEMORY_PERCENT_MAX = 70;
     private static final long CLOCK_MS_MAX = 1000;
+    private static final long LOG_AHEAD_MS_MAX = 10_000;
     private static final Duration CERTIFICATE_SOON = Duration.ofDays(30);
 
     /** A certificate with a short life expires soon only in this last part of it, after automatic renewals were due. */
@@ -59,6 +60,7 @@ final class ServerCheck {
         check.disk();
         check.inodes();
         check.files();
+        check.logTime();
         check.past();
         check.backups();
         check.certificate(now);
@@ -148,6 +150,18 @@ final class ServerCheck {
                     "Server " + server.id()
                             + " cannot complete the check of its files, so corruption would stay hidden.",
                     "Its log has the reason. Check its volume, and its limits on open files and memory.");
+        }
+    }
+
+    private void logTime() {
+        long aheadMs = stats.get(Stat.LOG_AHEAD_MS).orElse(0);
+        if (aheadMs > LOG_AHEAD_MS_MAX) {
+            add(
+                    Severity.WARNING,
+                    "clock",
+                    "The time in the log of server " + server.id() + " is " + Amounts.time(Duration.ofMillis(aheadMs))
+                            + " ahead of the clock, so new znodes can get future times.",
+                    "Check the clocks of all servers. The gap closes by 6 minutes per hour.");
         }
     }
 

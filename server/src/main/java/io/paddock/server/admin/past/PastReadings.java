@@ -35,6 +35,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,7 +56,6 @@ public final class PastReadings implements AutoCloseable {
     private static final long ID_BOUND = 1_000_000_000_000_000_000L;
     private static final int RESULT_BYTES_MAX = 256 << 20;
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
-    private static final long CLOCK_ERROR_MS = 60_000;
     private static final int STOP_SECONDS = 10;
 
     private final ServerConfig config;
@@ -170,19 +170,32 @@ public final class PastReadings implements AutoCloseable {
         Path scratch = past.files().data().replay().resolve("stores");
         PrivateFiles.createFolders(scratch);
         DataDirectory work = new DataDirectory(scratch, scratch);
-        Replay replay = new Replay(past.files(), query, viewer, Optional.of(now), percent -> {
+        IntConsumer progress = percent -> {
             reading.advance(percent);
             requireWanted(reading);
-        });
+        };
         try (DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(reading.file())))) {
-            return replay.run(past.linkBase(query.at(), work.store(1)), work, record -> {
-                requireWanted(reading);
-                write(record, out);
-            });
+            PastQuery resolved = query;
+            if (MomentResolver.hasTime(query) && mayHaveWrongTimes(now)) {
+                resolved = new Replay(past.files(), query, viewer, Optional.of(now), progress)
+                        .resolve(past.linkBase(Moment.BEGINNING, work.store(1)), work);
+            }
+            Replay.Summary summary = new Replay(past.files(), resolved, viewer, Optional.of(now), progress)
+                    .run(past.linkBase(resolved.at(), work.store(1)), work, record -> {
+                        requireWanted(reading);
+                        write(record, out);
+                    });
+            return query.at().kind() == Moment.Kind.TIME && query.kind().hasZnodes()
+                    ? new Replay.Summary(summary.zxid(), query.at().value(), summary.remark())
+                    : summary;
         } finally {
             DataDirectory.delete(scratch);
         }
+    }
+
+    private boolean mayHaveWrongTimes(Position now) {
+        return now.timeMs() - System.currentTimeMillis() > Timeline.CLOCK_ERROR_MS;
     }
 
     /** A listed operator gets no more than a backup would give it. */
@@ -200,7 +213,7 @@ public final class PastReadings implements AutoCloseable {
                     State.OUT_OF_REACH, "this server keeps no past, because paddock.pastHours is 0");
         }
         long nowMs = Math.max(now.timeMs(), System.currentTimeMillis());
-        if (query.at().includes(now.zxid() + 1, nowMs + CLOCK_ERROR_MS)) {
+        if (query.at().includes(now.zxid() + 1, nowMs + Timeline.CLOCK_ERROR_MS)) {
             throw new QueryRejectedException(
                     State.OUT_OF_REACH,
                     "the moment " + query.at() + " is in the future; this server is at " + Moment.ofTime(nowMs)

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -61,9 +62,30 @@ public final class Replay {
     public static String offline(PastFiles files, PastQuery query, Path scratch, Consumer<PastRecord> result)
             throws IOException, InterruptedException {
         DataDirectory work = new DataDirectory(scratch, scratch);
-        return new Replay(files, query, Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
-                .run(files.linkBase(query.at(), work.store(1)), work, result)
+        PastQuery resolved = query;
+        // The first time from a clock that was ahead would end the list.
+        if (query.until().kind() == Moment.Kind.TIME) {
+            resolved = new Replay(files, query, Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
+                    .resolve(files.linkBase(Moment.BEGINNING, work.store(1)), work);
+        }
+        return new Replay(files, resolved, Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
+                .run(files.linkBase(resolved.at(), work.store(1)), work, result)
                 .remark();
+    }
+
+    /** Returns the query with zxids in place of doubtful times. Replays like {@link #run}, and then empties {@code work}. */
+    PastQuery resolve(Base oldest, DataDirectory work) throws IOException, InterruptedException {
+        MomentResolver resolver = new MomentResolver(query, oldest);
+        try (LogReplayer replica = replicaIn(work)) {
+            applyLog(oldest.index(), replica, resolver, () -> false);
+        }
+        DataDirectory.delete(work.store(work.newestStore()));
+        return resolver.finish(System.currentTimeMillis());
+    }
+
+    private LogReplayer replicaIn(DataDirectory work) throws IOException {
+        return LogReplayer.ofScratchStore(
+                files.data(), work, Runtime.getRuntime().maxMemory() / HEAP_PARTS);
     }
 
     /** Replays from a base that is the first store in {@code work}. */
@@ -77,12 +99,11 @@ public final class Replay {
             throw new QueryRejectedException(
                     PastStatus.State.OUT_OF_REACH, shortfall + "; try another server, or a backup");
         }
-        try (LogReplayer replica = LogReplayer.ofScratchStore(
-                files.data(), work, Runtime.getRuntime().maxMemory() / HEAP_PARTS)) {
+        try (LogReplayer replica = replicaIn(work)) {
             Collector collector = query.kind() == PastQuery.Kind.LOG
                     ? new ChangeCollector(query, replica, viewer, result)
                     : new ZnodeCollector(query, replica, viewer, result);
-            applyLog(base.index(), replica, collector);
+            applyLog(base.index(), replica, collector, collector::isComplete);
             verify(replica.position());
             Summary summary = collector.finish();
             return new Summary(
@@ -94,16 +115,16 @@ public final class Replay {
         }
     }
 
-    private void applyLog(long first, LogReplayer replica, Collector collector)
+    private void applyLog(long first, LogReplayer replica, LogReplayer.Observer observer, BooleanSupplier isComplete)
             throws IOException, InterruptedException {
         long last = present.map(Position::index).orElse(Long.MAX_VALUE);
         long applied = first;
         int waits = 0;
-        while (applied < last && !collector.isComplete()) {
+        while (applied < last && !isComplete.getAsBoolean()) {
             long reached = files.log().read(applied, last, (entry, term, index) -> {
                 progress.accept((int) (100.0 * (index - first) / ((double) last - first)));
-                replica.apply(entry, term, index, collector);
-                return !collector.isComplete();
+                replica.apply(entry, term, index, observer);
+                return !isComplete.getAsBoolean();
             });
             if (reached > applied) {
                 applied = reached;

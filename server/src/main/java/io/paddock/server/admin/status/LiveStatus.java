@@ -477,6 +477,9 @@ public final class LiveStatus implements ServerStatus {
         gauge.accept(Stat.CHANGE_FEED_READERS, changes.map(ChangeFeed::readers).orElse(0));
         gauge.accept(Stat.SLOW_FSYNC_MS, raft.slowFsyncMs());
         gauge.accept(Stat.CLOCK_AHEAD_MS, time.aheadMs());
+        gauge.accept(
+                Stat.LOG_AHEAD_MS,
+                time.aheadOfClockMs(published.machine().position().timeMs()));
         gauge.accept(Stat.FORMAT, published.machine().format());
         gauge.accept(Stat.FORMAT_SUPPORTED, EnsembleFormat.CURRENT);
         gauge.accept(Stat.CLIENT_MEMORY_BYTES, gate.budget().bytes());

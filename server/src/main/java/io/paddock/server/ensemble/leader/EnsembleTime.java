@@ -54,6 +54,11 @@ public final class EnsembleTime {
         return clocks.aheadMs();
     }
 
+    /** Returns how far a time is ahead of the servers' clocks, or 0. */
+    public long aheadOfClockMs(long timeMs) {
+        return Math.max(0, timeMs - clocks.nowMs());
+    }
+
     private Set<Integer> others(RaftNode raft) {
         return raft.members().stream()
                 .map(RaftMember::id)

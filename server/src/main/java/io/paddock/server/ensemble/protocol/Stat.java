@@ -13,6 +13,8 @@ public enum Stat {
     HEAP_BYTES("heapBytes", ""),
     HEAP_BYTES_MAX("heapBytesMax", ""),
     CLOCK_AHEAD_MS("condition.clock_ahead_ms", "clock_ahead_ms"),
+    /** How far the time in the log is ahead of the clock. */
+    LOG_AHEAD_MS("condition.log_ahead_ms", ""),
     FORMAT("", "format"),
     FORMAT_SUPPORTED("", "format_supported"),
     ADMISSION_PHASE("", "admission_phase"),

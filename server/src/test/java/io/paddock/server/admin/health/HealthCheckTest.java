@@ -288,6 +288,8 @@ class HealthCheckTest {
         "condition.certificate_begin_ms=0 condition.certificate_end_ms=999999400000, critical, expired 10 minutes ago",
         "condition.client_memory_percent=91, warning, 91 % of their memory limit",
         "condition.clock_ahead_ms=-5000, warning, 5 seconds behind",
+        "condition.log_ahead_ms=3000, healthy, ''",
+        "condition.log_ahead_ms=28800000, warning, 8 hours ahead of the clock",
         "'condition.refusals=AUTHENTICATION,OF_A_LATER_RELEASE', healthy, ''",
         "condition.refusals=CONNECTIONS, warning, limit on connections.",
         "condition.refusals=SESSIONS, warning, limit on memory for sessions",
