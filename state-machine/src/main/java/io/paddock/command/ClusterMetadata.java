@@ -10,6 +10,7 @@ package io.paddock.command;
  * @param lastRestoreOfFormat3 the number that a {@link ControlRecord.RestoreUpload} must exceed to have an effect
  * @param hasOpenOperators see {@link ControlRecord.KeepOpenOperators}
  * @param lastPurge the number of the last {@link ControlRecord.Purge}, or 0
+ * @param setback the last one, which the machine records by itself
  */
 public record ClusterMetadata(
         int format,
@@ -18,7 +19,8 @@ public record ClusterMetadata(
         RestoreOutcome lastRestore,
         long lastRestoreOfFormat3,
         boolean hasOpenOperators,
-        long lastPurge) {
+        long lastPurge,
+        Setback setback) {
 
     /**
      * The outcome of a restore.

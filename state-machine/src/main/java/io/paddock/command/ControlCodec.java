@@ -20,6 +20,8 @@ public final class ControlCodec {
     private static final int RESTORE_OUTCOME = Integer.MAX_VALUE - 9;
     private static final int OPEN_OPERATORS = Integer.MAX_VALUE - 10;
     private static final int PURGE = Integer.MAX_VALUE - 11;
+    private static final int SETBACK = Integer.MAX_VALUE - 12;
+    private static final int SETBACK_RETURN = Integer.MAX_VALUE - 13;
     private static final int CLUSTER_ID = Integer.MAX_VALUE - 16;
     private static final int PROGRESS = 1 << 30;
 
@@ -119,7 +121,21 @@ public final class ControlCodec {
                 isFormat3Later ? ofFormat3 : verified,
                 ofFormat3.upload(),
                 origins.incarnationOf(OPEN_OPERATORS) > 0,
-                Math.max(0, origins.incarnationOf(PURGE)));
+                Math.max(0, origins.incarnationOf(PURGE)),
+                setback(origins));
+    }
+
+    /** Returns the batches under whose origins the state keeps a setback. No entry has them. */
+    public static List<Batch> batchesOf(Setback setback) {
+        return List.of(
+                batch(SETBACK, setback.fromMs(), setback.toMs()), batch(SETBACK_RETURN, setback.returnedMs(), 1));
+    }
+
+    private static Setback setback(Origins origins) {
+        long fromMs = origins.incarnationOf(SETBACK);
+        return fromMs < 0
+                ? Setback.NONE
+                : new Setback(fromMs, origins.lastOf(SETBACK, fromMs), origins.incarnationOf(SETBACK_RETURN));
     }
 
     private static int format(Origins origins, int origin) {

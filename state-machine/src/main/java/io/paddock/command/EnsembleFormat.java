@@ -11,7 +11,7 @@ public final class EnsembleFormat {
     public static final int FIRST = 1;
 
     /** The newest format that this release reads and writes. */
-    public static final int CURRENT = 7;
+    public static final int CURRENT = 8;
 
     private EnsembleFormat() {}
 }

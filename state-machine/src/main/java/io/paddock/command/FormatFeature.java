@@ -24,7 +24,8 @@ public enum FormatFeature {
     LEASES(7, "the messages with which a leader grants leases"),
     OPEN_OPERATORS(7, "the control record that keeps the operators of 0.4.0"),
     RAISED_SEQUENCES(7, "the log entry that raises a sequence number"),
-    PURGE(7, "the control record that makes all servers purge deleted data");
+    PURGE(7, "the control record that makes all servers purge deleted data"),
+    TIME_SETBACK(8, "an entry can set the time of the log back");
 
     private final int since;
     private final String description;

@@ -8,6 +8,7 @@ import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.Entry;
 import io.paddock.command.Request;
+import io.paddock.command.Setback;
 import io.paddock.machine.Decision.DecidedBatch;
 import io.paddock.machine.Decision.Step;
 import io.paddock.machine.Decision.Verdict;
@@ -69,6 +70,10 @@ public final class CoordinationMachine {
     private long zxid;
 
     private long timeMs;
+
+    /** The new record of a {@link Setback}, if the entry in progress changes it. */
+    private List<Batch> setbackBatches = List.of();
+
     private Position decided;
     private boolean isDeciding;
 
@@ -142,7 +147,7 @@ public final class CoordinationMachine {
                     "expected the entry at " + decided.index() + " to be finished before " + index);
         }
         isDeciding = true;
-        timeMs = Math.max(timeMs, entry.timeMs());
+        takeTimeOf(entry);
         meter.beginEntry(format());
         List<DecidedBatch> batches = new ArrayList<>(entry.batches().size());
         for (Batch batch : entry.batches()) {
@@ -150,6 +155,16 @@ public final class CoordinationMachine {
         }
         decided = positionAt(term, index);
         return new Decision(batches, quotaAccounting.takeExcesses(), meter.entry());
+    }
+
+    private void takeTimeOf(Entry entry) {
+        long lastMs = timeMs;
+        timeMs = Setback.timeAfter(lastMs, entry.timeMs(), format());
+        Setback setback = metadata.setback().after(lastMs, timeMs);
+        setbackBatches = setback.equals(metadata.setback()) ? List.of() : ControlCodec.batchesOf(setback);
+        for (Batch batch : setbackBatches) {
+            overlay.addToDigest(origins.advance(batch.server(), batch.incarnation(), batch.sequence()));
+        }
     }
 
     private DecidedBatch decide(Batch batch, long term) {
@@ -263,7 +278,7 @@ public final class CoordinationMachine {
             case REFUSED -> ((Command.Refused) command).error();
             case CLOSE_SESSION -> close(request.sessionId());
             case SYNC -> ErrorCode.OK;
-            case REMOVE_UNUSED -> nodes.removeUnused(tx, (Command.RemoveUnused) command);
+            case REMOVE_UNUSED -> nodes.removeUnused(tx, (Command.RemoveUnused) command, format());
             case SET_ENSEMBLE -> nodes.setEnsemble(tx, (Command.SetEnsemble) command);
             case CHECK -> ErrorCode.UNIMPLEMENTED;
             case CREATE_SESSION, ATTACH_SESSION, EXPIRE_SESSION ->
@@ -379,6 +394,10 @@ public final class CoordinationMachine {
                     metadata = ControlCodec.metadata(origins);
                 }
             }
+        }
+        for (Batch batch : setbackBatches) {
+            store.publishOrigin(batch.server(), batch.incarnation(), batch.sequence());
+            metadata = ControlCodec.metadata(origins);
         }
         store.publishPosition(decided);
         overlay.clear();

@@ -169,7 +169,7 @@ final class NodeCommands {
     }
 
     /** Removes an empty container, or an expired TTL znode without children. */
-    ErrorCode removeUnused(Transaction tx, Command.RemoveUnused command) {
+    ErrorCode removeUnused(Transaction tx, Command.RemoveUnused command, int format) {
         String path = command.path();
         if (!ZnodePath.isLegal(path) || ZnodePath.isSpecial(path)) {
             return ErrorCode.BAD_ARGUMENTS;
@@ -184,7 +184,7 @@ final class NodeCommands {
         }
         boolean isUnused = switch (ZnodeOwner.kindOf(stat.owner())) {
             case CONTAINER -> true;
-            case TTL -> UnusedTable.isOutlived(stat, tx.timeMs());
+            case TTL -> UnusedTable.isOutlived(stat, tx.timeMs(), format);
             case PERSISTENT, EPHEMERAL -> false;
         };
         if (!isUnused) {

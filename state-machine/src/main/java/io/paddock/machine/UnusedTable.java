@@ -1,5 +1,6 @@
 package io.paddock.machine;
 
+import io.paddock.command.FormatFeature;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeOwner;
 import io.paddock.tree.ZnodeStat;
@@ -79,8 +80,9 @@ final class UnusedTable {
         return stat.childCreates() != 0 || (neverUsedMsMax > 0 && ageMs.applyAsLong(stat.mtimeMs()) > neverUsedMsMax);
     }
 
-    /** Returns whether a TTL znode has expired. */
-    static boolean isOutlived(ZnodeStat stat, long nowMs) {
-        return nowMs - stat.mtimeMs() > ZnodeOwner.ttlMs(stat.owner());
+    /** Returns whether a TTL znode may have expired. Only the leader knows the age of one that a wrong clock has dated ahead. */
+    static boolean isOutlived(ZnodeStat stat, long nowMs, int format) {
+        return nowMs - stat.mtimeMs() > ZnodeOwner.ttlMs(stat.owner())
+                || (FormatFeature.TIME_SETBACK.isIn(format) && stat.mtimeMs() > nowMs);
     }
 }

@@ -155,6 +155,7 @@ public final class OperatorServices implements AutoCloseable {
                 config,
                 replication.past(),
                 () -> inLogFiles(positionOf(published), replication),
+                () -> published.machine().metadata().setback(),
                 disks.limit(),
                 disks.purge()::isDue,
                 fatal);

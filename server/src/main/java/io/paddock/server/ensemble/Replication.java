@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.command.ClusterMetadata;
 import io.paddock.command.FormatFeature;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
@@ -129,7 +130,7 @@ public final class Replication {
         this.connections = connections;
         this.fatal = fatal;
         int tickMs = config.ensemble().tickTimeMs();
-        time = new EnsembleTime(membership.id(), tickMs, membership.peers());
+        time = new EnsembleTime(membership.id(), tickMs, membership.peers(), this::metadata);
         batcher = newBatcher(config, timer);
         checkPeriodMs = config.sessions().checkPeriodMs(tickMs);
         wakeups = new ClientWakeups(published.lock());
@@ -182,6 +183,10 @@ public final class Replication {
                 leadership.sinceNanos(),
                 raft.lastIndex(),
                 membership.admission().state().record().counters().starts());
+    }
+
+    private ClusterMetadata metadata() {
+        return published.machine().metadata();
     }
 
     private boolean isObserver() {

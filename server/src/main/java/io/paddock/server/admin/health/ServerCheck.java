@@ -161,7 +161,17 @@ final class ServerCheck {
                     "clock",
                     "The time in the log of server " + server.id() + " is " + Amounts.time(Duration.ofMillis(aheadMs))
                             + " ahead of the clock, so new znodes can get future times.",
-                    "Check the clocks of all servers. The gap closes by 6 minutes per hour.");
+                    "Correct the clocks of all servers. Before format 8, also run the shell's `upgrade finalize`.");
+        }
+        long setbackMs = stats.get(Stat.LOG_SETBACK_MS).orElse(0);
+        if (setbackMs > LOG_AHEAD_MS_MAX) {
+            add(
+                    Severity.NOTICE,
+                    "clock-setback",
+                    "The time in the log of server " + server.id() + " went back by "
+                            + Amounts.time(Duration.ofMillis(setbackMs))
+                            + ", so some znodes have the times of a wrong clock.",
+                    "Check the clocks of all servers. Use zxids for the past of that period.");
         }
     }
 

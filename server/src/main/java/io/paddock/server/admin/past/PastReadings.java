@@ -1,5 +1,6 @@
 package io.paddock.server.admin.past;
 
+import io.paddock.command.Setback;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.past.Moment;
 import io.paddock.past.PastCodec;
@@ -61,6 +62,7 @@ public final class PastReadings implements AutoCloseable {
     private final ServerConfig config;
     private final PastKeeper past;
     private final Supplier<Position> present;
+    private final Supplier<Setback> setback;
     private final GrowthLimit disks;
     private final BooleanSupplier isPurging;
     private final ScheduledThreadPoolExecutor thread;
@@ -72,6 +74,7 @@ public final class PastReadings implements AutoCloseable {
             ServerConfig config,
             PastKeeper past,
             Supplier<Position> present,
+            Supplier<Setback> setback,
             GrowthLimit disks,
             BooleanSupplier isPurging,
             FatalHandler fatal) {
@@ -79,6 +82,7 @@ public final class PastReadings implements AutoCloseable {
         this.config = config;
         this.past = past;
         this.present = present;
+        this.setback = setback;
         this.disks = disks;
         this.thread = new ScheduledThreadPoolExecutor(
                 1, new NamedThreads("replay", fatal), new ThreadPoolExecutor.DiscardPolicy());
@@ -195,7 +199,14 @@ public final class PastReadings implements AutoCloseable {
     }
 
     private boolean mayHaveWrongTimes(Position now) {
-        return now.timeMs() - System.currentTimeMillis() > Timeline.CLOCK_ERROR_MS;
+        long nowMs = System.currentTimeMillis();
+        Setback last = setback.get();
+        // The oldest base can be older than the past itself.
+        long forgottenMs = nowMs - 2 * past.settings().spanMs();
+        boolean isRecent = Math.max(last.toMs(), last.returnedMs()) > forgottenMs
+                || (last.returnedMs() == 0 && nowMs >= last.fromMs());
+        return now.timeMs() - nowMs > Timeline.CLOCK_ERROR_MS
+                || (last.lengthMs() > Timeline.CLOCK_ERROR_MS && isRecent);
     }
 
     /** A listed operator gets no more than a backup would give it. */

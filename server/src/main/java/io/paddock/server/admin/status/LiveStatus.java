@@ -480,6 +480,7 @@ public final class LiveStatus implements ServerStatus {
         gauge.accept(
                 Stat.LOG_AHEAD_MS,
                 time.aheadOfClockMs(published.machine().position().timeMs()));
+        gauge.accept(Stat.LOG_SETBACK_MS, time.recentSetbackMs());
         gauge.accept(Stat.FORMAT, published.machine().format());
         gauge.accept(Stat.FORMAT_SUPPORTED, EnsembleFormat.CURRENT);
         gauge.accept(Stat.CLIENT_MEMORY_BYTES, gate.budget().bytes());

@@ -61,6 +61,8 @@ public final class ServerClocks {
     /** Whether a server was slow in the last reading. Frequent TLS handshakes would keep a busy server slow. */
     private volatile boolean wasSlow;
 
+    private volatile boolean isAlone;
+
     /**
      * Creates an object that knows this server's clock only.
      *
@@ -91,6 +93,7 @@ public final class ServerClocks {
      * @param leader for the log message
      */
     public synchronized void look(Set<Integer> others, OptionalInt leader) {
+        isAlone = others.isEmpty();
         boolean isComplete = offsets.keySet().containsAll(others);
         long pause = isComplete ? PAUSE_NANOS : retryNanos;
         if (reading.isDone() && nanos.getAsLong() - readNanos >= pause) {
@@ -125,6 +128,7 @@ public final class ServerClocks {
     /** Reads the clocks of the other servers unless some are known. Waits for the answers up to {@code timeoutMs}. */
     public void awaitFirst(Set<Integer> others, long timeoutMs) {
         CompletableFuture<Void> first;
+        isAlone = others.isEmpty();
         synchronized (this) {
             if (!offsets.isEmpty() || others.isEmpty()) {
                 return;
@@ -150,6 +154,14 @@ public final class ServerClocks {
         }
         long middle = middle(clocks, own);
         return Math.abs(middle - own) <= toleranceMs ? own : middle;
+    }
+
+    /** Returns whether the clock of another server shows {@link #nowMs} too, or there is no other server. */
+    public boolean isConfirmed() {
+        long nowMs = nowMs();
+        Map<Integer, Long> others = clocks(nowMs);
+        others.remove(self);
+        return isAlone || others.values().stream().anyMatch(clock -> Math.abs(clock - nowMs) <= toleranceMs);
     }
 
     /** Returns by how much this server's clock is ahead of the median of the others; 0 if none is known. */

@@ -15,6 +15,8 @@ public enum Stat {
     CLOCK_AHEAD_MS("condition.clock_ahead_ms", "clock_ahead_ms"),
     /** How far the time in the log is ahead of the clock. */
     LOG_AHEAD_MS("condition.log_ahead_ms", ""),
+    /** How far the time in the log has gone back, for a day after that. */
+    LOG_SETBACK_MS("condition.log_setback_ms", ""),
     FORMAT("", "format"),
     FORMAT_SUPPORTED("", "format_supported"),
     ADMISSION_PHASE("", "admission_phase"),

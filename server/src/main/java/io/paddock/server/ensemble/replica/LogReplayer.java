@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.replica;
 
 import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
+import io.paddock.command.Setback;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
 import io.paddock.path.ZnodePath;
@@ -201,7 +202,7 @@ public final class LogReplayer implements ReplicatedState, AutoCloseable {
     }
 
     private long timeOf(Entry entry) {
-        return Math.max(entry.timeMs(), position().timeMs());
+        return Setback.timeAfter(position().timeMs(), entry.timeMs(), machine.format());
     }
 
     @Override

@@ -54,7 +54,7 @@ final class EntryProposer {
      */
     private boolean isOwnFirst;
 
-    /** When the last entry was submitted, by {@link #clockMs}. */
+    /** When the last entry was submitted, by {@link #clockMs}, which can go back. */
     private long submittedMs;
 
     /**
@@ -117,7 +117,8 @@ final class EntryProposer {
                 || (inFlight < IN_FLIGHT_MAX && waitingBytes.get() >= settings.entryBytesMax())) {
             return true;
         }
-        return clockMs.getAsLong() - submittedMs >= LONG_MS && (inFlight < IN_FLIGHT_MAX || awaitsOnlyApply());
+        return Math.abs(clockMs.getAsLong() - submittedMs) >= LONG_MS
+                && (inFlight < IN_FLIGHT_MAX || awaitsOnlyApply());
     }
 
     /** Returns whether other servers can go on while this one is still applying, which may wait for its disk. */

@@ -106,7 +106,7 @@ public final class WriteBatcher implements Runnable {
      * Creates a batcher without a leader.
      *
      * @param costs estimates how much more a request costs than an ordinary write
-     * @param clockMs the time for log entries, in ms since 1970, which never goes back
+     * @param clockMs the time for log entries, in ms since 1970
      * @param fatal called after a failure that would block all writes
      */
     public WriteBatcher(

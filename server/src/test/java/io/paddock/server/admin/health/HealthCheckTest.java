@@ -290,6 +290,7 @@ class HealthCheckTest {
         "condition.clock_ahead_ms=-5000, warning, 5 seconds behind",
         "condition.log_ahead_ms=3000, healthy, ''",
         "condition.log_ahead_ms=28800000, warning, 8 hours ahead of the clock",
+        "condition.log_setback_ms=3000, healthy, ''",
         "'condition.refusals=AUTHENTICATION,OF_A_LATER_RELEASE', healthy, ''",
         "condition.refusals=CONNECTIONS, warning, limit on connections.",
         "condition.refusals=SESSIONS, warning, limit on memory for sessions",

@@ -95,7 +95,8 @@ final class EndOfTermTest {
                 new ServerStatistics(),
                 fault -> {});
         sessions = new SessionDuties(published, batcher, SELF, statistics, RULE, () -> {});
-        LogClock clock = new LogClock(() -> 0, () -> 0, 0);
+        LogClock clock = new LogClock(
+                () -> 0, () -> 0, 0, () -> true, () -> published.machine().metadata());
         unused = new UnusedZnodes(published, batcher, SELF, new ZnodeSettings(true, false, 0, 100, 0), clock);
         ClientWakeups wakeups = new ClientWakeups(published.lock());
         applier = new EntryApplier(published, batcher, wakeups, sessions, statistics, AuditLog.off(), newer -> {});

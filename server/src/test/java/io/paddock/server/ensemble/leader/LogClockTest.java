@@ -2,6 +2,13 @@ package io.paddock.server.ensemble.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.command.ClusterMetadata;
+import io.paddock.command.ClusterMetadata.RestoreOutcome;
+import io.paddock.command.FormatFeature;
+import io.paddock.command.Setback;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +19,33 @@ class LogClockTest {
 
     private long clockMs = BEGIN_MS;
     private long steadyMs;
-    private final LogClock log = new LogClock(() -> clockMs, () -> TimeUnit.MILLISECONDS.toNanos(steadyMs), TICK_MS);
+    private int format = FormatFeature.TIME_SETBACK.since() - 1;
+    private boolean isConfirmed = true;
+    private Setback setback = Setback.NONE;
+    private long logMs;
+    private LogClock log = newClock();
+
+    private LogClock newClock() {
+        return new LogClock(
+                () -> clockMs,
+                () -> TimeUnit.MILLISECONDS.toNanos(steadyMs),
+                TICK_MS,
+                () -> isConfirmed,
+                () -> new ClusterMetadata(format, format, 1, new RestoreOutcome(-1, false), -1, false, 0, setback));
+    }
+
+    /** Applies an entry, and returns its time. */
+    private long write() {
+        long nextMs = Setback.timeAfter(logMs, log.nowMs(), format);
+        setback = setback.after(logMs, nextMs);
+        logMs = nextMs;
+        return logMs;
+    }
+
+    private void restart() {
+        log = newClock();
+        log.lead(logMs);
+    }
 
     private void pass(long ms) {
         clockMs += ms;
@@ -55,7 +88,7 @@ class LogClockTest {
     }
 
     @Test
-    void theLogTimeNeverGoesBack() {
+    void beforeFormat8TheLogTimeNeverGoesBack() {
         log.lead(BEGIN_MS);
         pass(10_000);
         long before = log.nowMs();
@@ -94,6 +127,51 @@ class LogClockTest {
         }
 
         assertThat(log.ageMs(old)).isEqualTo(1_000);
+    }
+
+    @Test
+    void theLogTimeGoesBackOnlyToAClockThatAnotherServerConfirms() {
+        format++;
+        isConfirmed = false;
+        log.lead(BEGIN_MS + 8 * HOUR_MS);
+        assertThat(log.nowMs()).isEqualTo(BEGIN_MS + 8 * HOUR_MS);
+
+        isConfirmed = true;
+
+        assertThat(log.nowMs()).isEqualTo(BEGIN_MS);
+    }
+
+    /** One period with a wrong clock, which is set and corrected at a restart or under a running leader. */
+    @Test
+    void afterAWrongClockNewTimesAreCorrectAndNoZnodeIsTooOld() {
+        format++;
+        long seed = Long.getLong("paddock.seed", 1);
+        Random random = new Random(seed);
+        for (int round = 0; round < 500; round++) {
+            String name = "seed " + seed + ", round " + round;
+            setback = Setback.NONE;
+            logMs = 0;
+            restart();
+            List<long[]> writes = new ArrayList<>();
+            long errorMs = (random.nextBoolean() ? 1 : -1) * HOUR_MS * (1 + random.nextInt(10_000));
+            for (long changeMs : List.of(errorMs, -errorMs, 0L)) {
+                for (int i = 0; i < 5; i++) {
+                    writes.add(new long[] {write(), steadyMs});
+                    pass(random.nextInt(60_000));
+                }
+                clockMs += changeMs;
+                if (random.nextBoolean()) {
+                    restart();
+                }
+            }
+            long correctedMs = steadyMs;
+            pass(HOUR_MS / 2);
+
+            assertThat(write()).as(name).isEqualTo(clockMs);
+            for (long[] written : writes) {
+                assertThat(log.ageMs(written[0])).as(name).isBetween(steadyMs - correctedMs, steadyMs - written[1]);
+            }
+        }
     }
 
     /** Nobody knows how long the servers were down. */

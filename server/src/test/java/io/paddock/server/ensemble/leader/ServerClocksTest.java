@@ -54,6 +54,21 @@ class ServerClocksTest {
     }
 
     @Test
+    void aClockIsConfirmedOnlyByAnotherOneOrIfThereIsNoOtherServer() {
+        ServerClocks pair = new ServerClocks(
+                1,
+                () -> 50_000,
+                () -> 0,
+                2_000,
+                id -> CompletableFuture.completedFuture(OptionalLong.of(id * 16_500L)));
+
+        pair.awaitFirst(Set.of(), 0);
+        assertThat(pair.isConfirmed()).isTrue();
+        pair.awaitFirst(Set.of(2), 0);
+        assertThat(pair.isConfirmed()).isFalse();
+    }
+
+    @Test
     void aClockThatDiffersFromTheOthersByMoreThanATickIsIgnored() {
         others.putAll(Map.of(2, 0L, 3, 100L));
         look();

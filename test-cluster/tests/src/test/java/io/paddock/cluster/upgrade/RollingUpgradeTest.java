@@ -133,7 +133,8 @@ final class RollingUpgradeTest {
             try (IdleSessions idle = new IdleSessions(ensemble)) {
                 finalizeUpgrade(ensemble, release);
                 idle.abandonAnother();
-                if (release.format() < EnsembleFormat.CURRENT) {
+                // The releases of format 7 exit by the same check as those before.
+                if (release.format() < 7) {
                     rollBackTooLate(ensemble, release);
                 }
                 deleteTree(ensemble);
