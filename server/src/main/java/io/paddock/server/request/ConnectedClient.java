@@ -27,12 +27,11 @@ public interface ConnectedClient extends PendingRequest.Requester {
     Room roomFor(long bytes);
 
     /**
-     * Returns whether the client can receive the data or children of a znode, which the caller then sends at once. The
-     * caller holds the publish lock.
+     * Records that the next reply has the data or children of a znode. The caller holds the publish lock.
      *
      * @param bytes their length
      */
-    boolean mayReceive(String path, long bytes);
+    void sends(String path, long bytes);
 
     /**
      * Returns whether the client may watch a path, because it already does or because there is memory for another

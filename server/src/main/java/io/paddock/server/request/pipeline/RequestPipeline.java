@@ -337,14 +337,14 @@ public final class RequestPipeline implements ConnectedClient {
     }
 
     @Override
-    public boolean mayReceive(String path, long bytes) {
-        return longReplies.mayReceive(sessionId, path, bytes);
+    public void sends(String path, long bytes) {
+        longReplies.sent(path, bytes);
     }
 
     /** Records that the connection has ended at the client's side. */
     public void lost(String address) {
         assert link.inEventLoop();
-        longReplies.lost(sessionId, address);
+        longReplies.lost(address);
     }
 
     @Override

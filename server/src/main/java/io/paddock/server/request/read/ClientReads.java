@@ -242,13 +242,11 @@ public final class ClientReads {
         if (data.isEmpty()) {
             return missing(ColdKey.Part.DATA, call.path());
         }
-        if (!client.mayReceive(call.path(), data.get().length())) {
-            return error(read, ErrorCode.MARSHALLING_ERROR);
-        }
         if (call.watch() && !watch(call.path(), WatchKind.DATA)) {
             return error(read, ErrorCode.THROTTLED_OP);
         }
         statistics.namespaces().read(call.path(), data.get().length());
+        client.sends(call.path(), data.get().length());
         return reply(read, new DataBody(data.get(), znode.stat()));
     }
 
@@ -274,13 +272,11 @@ public final class ClientReads {
         if (children.isEmpty()) {
             return missing(ColdKey.Part.CHILDREN, call.path());
         }
-        if (!client.mayReceive(call.path(), BodyWriter.bytesOf(children.get()))) {
-            return error(read, ErrorCode.MARSHALLING_ERROR);
-        }
         if (call.watch() && !watch(call.path(), WatchKind.CHILDREN)) {
             return error(read, ErrorCode.THROTTLED_OP);
         }
         statistics.namespaces().read(call.path(), children.get().utf8Bytes());
+        client.sends(call.path(), BodyWriter.bytesOf(children.get()));
         return reply(read, new ChildrenBody(children.get(), call.withStat(), znode.stat()));
     }
 

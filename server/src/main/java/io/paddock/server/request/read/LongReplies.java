@@ -11,13 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects clients that cannot receive long replies.
+ * Logs the znodes whose replies are too long for a client.
  *
  * <p>A Java client closes its connection as soon as it reads the length of a reply that exceeds its {@code
- * jute.maxbuffer}. It then reconnects, the application repeats the request, and all its other requests and watches
- * suffer. Clients do not report their limit. But a client that loses its connection within seconds of a long reply,
- * twice, has a lower limit. For some minutes, the server answers reads of that length with an error, and the connection
- * stays open. Then it tries again, because a broken network looks the same. Other clients get every reply.
+ * jute.maxbuffer}, and its own log does not name the znode. The server still sends every reply, as ZooKeeper does:
+ * recipes read again after a reconnection, but not after an error.
  *
  * <p>Thread-safe.
  */
@@ -33,17 +31,11 @@ public final class LongReplies {
     static final long REACTION_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     static final long PAUSE_NANOS = TimeUnit.HOURS.toNanos(1);
-    /** How long after its last loss a session gets errors. */
-    static final long MEMORY_NANOS = TimeUnit.MINUTES.toNanos(10);
 
-    private static final int SESSIONS_MAX = 10_000;
     private static final int PATHS_MAX = 1_000;
 
     private final ServerStatistics statistics;
     private final LongSupplier nanoTime;
-
-    @GuardedBy("this")
-    private final Map<Long, Losses> losses = new Recent<>(SESSIONS_MAX);
 
     /** When a loss was last logged, by path. */
     @GuardedBy("this")
@@ -53,21 +45,6 @@ public final class LongReplies {
     public LongReplies(ServerStatistics statistics, LongSupplier nanoTime) {
         this.statistics = statistics;
         this.nanoTime = nanoTime;
-    }
-
-    /**
-     * The lengths of the two shortest replies after which a session has lost its connection.
-     *
-     * @param nanos when it last did
-     */
-    private record Losses(long shortest, long second, long nanos) {
-        private static final Losses NONE = new Losses(Long.MAX_VALUE, Long.MAX_VALUE, 0);
-
-        private Losses with(long bytes, long now) {
-            return bytes < shortest
-                    ? new Losses(bytes, shortest, now)
-                    : new Losses(shortest, Math.min(second, bytes), now);
-        }
     }
 
     /** A map that forgets the entries that were not used for the longest time. */
@@ -87,12 +64,6 @@ public final class LongReplies {
         }
     }
 
-    @GuardedBy("this")
-    private Losses knownOf(long sessionId, long now) {
-        Losses known = losses.getOrDefault(sessionId, Losses.NONE);
-        return now - known.nanos() < MEMORY_NANOS ? known : Losses.NONE;
-    }
-
     /** A reply that was sent. */
     private record Sent(String path, long bytes, long nanos) {
         private static final Sent NOTHING = new Sent("", 0, 0);
@@ -105,35 +76,26 @@ public final class LongReplies {
         private Sent last = Sent.NOTHING;
 
         /**
-         * Returns whether the client can receive a reply, which the caller then sends at once.
+         * Called for each reply with data or children.
          *
          * @param path the znode whose data or children it contains
          * @param contentBytes the length of the data or the names
          */
-        public boolean mayReceive(long sessionId, String path, long contentBytes) {
+        public void sent(String path, long contentBytes) {
             long bytes = contentBytes + REST_BYTES;
-            return bytes <= USUAL_BYTES_MAX || mayReceive(sessionId, new Sent(path, bytes, nanoTime.getAsLong()));
-        }
-
-        private boolean mayReceive(long sessionId, Sent next) {
+            if (bytes <= USUAL_BYTES_MAX) {
+                return;
+            }
             synchronized (LongReplies.this) {
-                Losses known = knownOf(sessionId, next.nanos());
-                if (next.bytes() >= known.second()) {
-                    return false;
+                long now = nanoTime.getAsLong();
+                if (now - last.nanos() > REACTION_NANOS || bytes > last.bytes()) {
+                    last = new Sent(path, bytes, now);
                 }
-                boolean hasReceivedLast = next.nanos() - last.nanos() > REACTION_NANOS;
-                if (hasReceivedLast && last.bytes() >= known.shortest()) {
-                    losses.remove(sessionId);
-                }
-                if (hasReceivedLast || next.bytes() > last.bytes()) {
-                    last = next;
-                }
-                return true;
             }
         }
 
         /** Called when the connection has ended at the client's side. */
-        public void lost(long sessionId, String address) {
+        public void lost(String address) {
             Sent sent;
             boolean isNew;
             synchronized (LongReplies.this) {
@@ -143,7 +105,6 @@ public final class LongReplies {
                 if (sent.bytes() == 0 || now - sent.nanos() > REACTION_NANOS) {
                     return;
                 }
-                losses.put(sessionId, knownOf(sessionId, now).with(sent.bytes(), now));
                 Long loggedNanos = logged.get(sent.path());
                 isNew = loggedNanos == null || now - loggedNanos >= PAUSE_NANOS;
                 if (isNew) {

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 
 final class LongRepliesTest {
 
-    private static final long SESSION = 7;
     private static final int LONG = 2_000_000;
 
     private final AtomicLong nanos = new AtomicLong(1);
@@ -19,77 +18,35 @@ final class LongRepliesTest {
 
     /** A connection that ends when it gets this reply. */
     private void loseConnection(String path, int bytes) {
-        loseConnection(SESSION, path, bytes);
-    }
-
-    private void loseConnection(long session, String path, int bytes) {
         LongReplies.OfConnection connection = replies.new OfConnection();
-        assertThat(connection.mayReceive(session, path, bytes)).isTrue();
-        connection.lost(session, "10.0.0.7");
-    }
-
-    private boolean mayReceive(long session, int bytes) {
-        return replies.new OfConnection().mayReceive(session, "/big", bytes);
-    }
-
-    @Test
-    void aClientThatLosesItsConnectionTwiceGetsNoReplyOfThatLength() {
-        loseConnection("/big", LONG);
-        loseConnection("/big", LONG);
-
-        assertThat(mayReceive(SESSION, LONG)).isFalse();
-        assertThat(mayReceive(SESSION, LONG - 1)).isTrue();
-        assertThat(mayReceive(SESSION + 1, LONG)).isTrue();
-    }
-
-    @Test
-    void aClientGetsTheLongReplyAgainAfterSomeMinutes() {
-        loseConnection("/big", LONG);
-        loseConnection("/big", LONG);
-
-        nanos.addAndGet(LongReplies.MEMORY_NANOS - 1);
-        assertThat(mayReceive(SESSION, LONG)).isFalse();
-        nanos.addAndGet(1);
-        assertThat(mayReceive(SESSION, LONG)).isTrue();
+        connection.sent(path, bytes);
+        connection.lost("10.0.0.7");
     }
 
     @Test
     void aConnectionThatEndsLongAfterAReplyDoesNotCountAsALoss() {
         for (int i = 0; i < 5; i++) {
             LongReplies.OfConnection connection = replies.new OfConnection();
-            assertThat(connection.mayReceive(SESSION, "/big", LONG)).isTrue();
+            connection.sent("/big", LONG);
             nanos.addAndGet(LongReplies.REACTION_NANOS + 1);
-            connection.lost(SESSION, "10.0.0.7");
+            connection.lost("10.0.0.7");
         }
 
         assertThat(statistics.counted(Counter.LONG_REPLIES_REJECTED)).isZero();
     }
 
     @Test
-    void aClientThatGetsALongReplyHasAHigherLimit() {
-        loseConnection("/big", LONG);
-        LongReplies.OfConnection connection = replies.new OfConnection();
-        connection.mayReceive(SESSION, "/big", LONG);
-        nanos.addAndGet(LongReplies.REACTION_NANOS + 1);
-        connection.mayReceive(SESSION, "/big", LONG);
-
-        loseConnection("/big", LONG);
-
-        assertThat(mayReceive(SESSION, LONG)).isTrue();
-    }
-
-    @Test
     void theLongestOfSeveralRepliesAtOnceIsTheOneThatWasTooLong() {
-        for (int i = 0; i < 2; i++) {
+        try (LogRecorder log = LogRecorder.of(LongReplies.class)) {
             LongReplies.OfConnection connection = replies.new OfConnection();
-            connection.mayReceive(SESSION, "/big", LONG);
-            connection.mayReceive(SESSION, "/bigger", LONG + 1);
-            connection.mayReceive(SESSION, "/big", LONG);
-            connection.lost(SESSION, "10.0.0.7");
-        }
+            connection.sent("/big", LONG);
+            connection.sent("/bigger", LONG + 1);
+            connection.sent("/big", LONG);
 
-        assertThat(mayReceive(SESSION, LONG)).isTrue();
-        assertThat(mayReceive(SESSION, LONG + 1)).isFalse();
+            connection.lost("10.0.0.7");
+
+            assertThat(log.texts()).singleElement().asString().contains("/bigger");
+        }
     }
 
     @Test
@@ -107,7 +64,7 @@ final class LongRepliesTest {
             loseConnection("/big", LONG);
             nanos.addAndGet(LongReplies.PAUSE_NANOS - 1);
             loseConnection("/big", LONG);
-            loseConnection(SESSION + 1, "/other", LONG);
+            loseConnection("/other", LONG);
 
             assertThat(log.texts())
                     .satisfiesExactly(

@@ -75,24 +75,20 @@ final class LongListingsTest {
     }
 
     @Test
-    void aClientWithALowerLimitGetsAnErrorInsteadOfLosingItsConnectionAgainAndAgain() throws Exception {
+    void aClientWithALowerLimitLosesItsConnectionEachTimeAndTheLogNamesThePath() throws Exception {
         ZooKeeper client = creator.zookeeper();
         client.create("/mine", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
 
-        for (int i = 1; i <= 2; i++) {
+        for (int i = 1; i <= 3; i++) {
             int losses = i;
             assertThatThrownBy(() -> client.getChildren("/big", false))
                     .isInstanceOf(KeeperException.ConnectionLossException.class);
             Deadline.in(TIMEOUT).await("the client reports the loss", () -> creator.disconnections() == losses);
         }
-        for (int i = 0; i < 3; i++) {
-            assertThatThrownBy(() -> client.getChildren("/big", false))
-                    .isInstanceOf(KeeperException.MarshallingErrorException.class);
-        }
 
         assertThat(client.exists("/mine", false)).isNotNull();
-        assertThat(creator.disconnections()).isEqualTo(2);
-        assertThat(ensemble.server(1).words().monitor()).containsEntry("zk_long_replies_rejected", "2");
+        assertThat(creator.disconnections()).isEqualTo(3);
+        assertThat(ensemble.server(1).words().monitor()).containsEntry("zk_long_replies_rejected", "3");
         Deadline.in(TIMEOUT).await("the advice in the log", () -> !adviceInLog().isEmpty());
         assertThat(adviceInLog())
                 .singleElement()
