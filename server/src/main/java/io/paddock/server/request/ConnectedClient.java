@@ -68,8 +68,8 @@ public interface ConnectedClient extends PendingRequest.Requester {
     void closeAfterFlush(String reason);
 
     /**
-     * Closes the connection after sending what is queued, and answers no further request. The caller holds the publish
-     * lock exclusively.
+     * Closes the connection after sending what is queued, and answers no further request. Call it whenever a request
+     * gets no reply, because clients match replies by their order. The caller holds the publish lock.
      */
     void abandon(String reason);
 

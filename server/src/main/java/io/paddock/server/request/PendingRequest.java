@@ -2,6 +2,7 @@ package io.paddock.server.request;
 
 import io.paddock.acl.Identity;
 import io.paddock.budget.HeldMemory;
+import io.paddock.command.Command;
 import io.paddock.outcome.Outcome;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OpCode;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Future;
 
-/** A request without a reply so far. Immutable except for its barrier. Compared by identity. */
+/** A request without a reply so far. Immutable except for its barrier and its withdrawal. Compared by identity. */
 public final class PendingRequest {
 
     private final Requester requester;
@@ -26,6 +27,7 @@ public final class PendingRequest {
     private Optional<Future<Void>> barrier = Optional.empty();
 
     private HeldMemory memory = HeldMemory.NONE;
+    private boolean isWithdrawn;
 
     /** The origin of a write, which gets its outcome: a client's connection, or the server itself. */
     public interface Requester {
@@ -35,6 +37,11 @@ public final class PendingRequest {
 
         /** Returns the connection. */
         Owner owner();
+
+        /** Returns whether the connection is closed, so that nobody gets a reply. Thread-safe. */
+        default boolean isClosed() {
+            return false;
+        }
 
         /**
          * Answers the reads that arrived before {@code write}. Only for the apply thread, which holds the publish lock
@@ -129,6 +136,21 @@ public final class PendingRequest {
     /** Makes this read wait until {@code passed} is done. */
     public void waitFor(Future<Void> passed) {
         barrier = Optional.of(passed);
+    }
+
+    /**
+     * Withdraws a handshake that resumes a session, if its client has given up. That client may be at another server by
+     * now, from which the handshake would take the session away. Only for the thread that sends writes.
+     */
+    public void withdrawIfAbandoned() {
+        isWithdrawn = call instanceof Call.Write write
+                && write.command() instanceof Command.AttachSession
+                && requester.isClosed();
+    }
+
+    /** Returns whether a no-op is sent in place of this write. Only for the thread that sends writes. */
+    public boolean isWithdrawn() {
+        return isWithdrawn;
     }
 
     /** Returns a copy with another call. */

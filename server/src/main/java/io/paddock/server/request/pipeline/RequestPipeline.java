@@ -85,7 +85,8 @@ public final class RequestPipeline implements ConnectedClient {
                 new RequestQueue.Parts(parts.state(), parts.loader(), parts.budget()),
                 new ClientReads(this, parts.state(), parts.features(), parts.statistics()),
                 link,
-                this::look);
+                this::look,
+                this::abandon);
         this.lasting = new RetainedMemory(parts.state(), parts.budget(), parts.statistics(), this);
         this.longReplies = parts.longReplies().new OfConnection();
         this.link = link;
@@ -130,7 +131,7 @@ public final class RequestPipeline implements ConnectedClient {
         return silence.takeHeard(timeoutMs, stoppedNanos, System.nanoTime());
     }
 
-    /** Returns whether the connection is closed. Thread-safe. */
+    @Override
     public boolean isClosed() {
         return isClosed;
     }
@@ -382,7 +383,7 @@ public final class RequestPipeline implements ConnectedClient {
             return;
         }
         if (outcome.error() == ErrorCode.SESSION_EXPIRED || outcome.error() == ErrorCode.SESSION_MOVED) {
-            link.closeAfterFlush("the session has " + (outcome.error() == ErrorCode.SESSION_MOVED ? "moved" : "ended"));
+            abandon("the session has " + (outcome.error() == ErrorCode.SESSION_MOVED ? "moved" : "ended"));
             return;
         }
         if (outcome.error() == ErrorCode.OK && OperatorRequests.isOne(write)) {
@@ -397,12 +398,14 @@ public final class RequestPipeline implements ConnectedClient {
         }
     }
 
-    /** Requests that follow the close get no reply. */
+    /** Requests that follow the close get no reply. Neither does the close, if an earlier request got none. */
     private void closeMoved(PendingRequest close) {
+        boolean isNext = !isClosed;
         isClosed = true;
         queue.close();
         new MovedClose(parts, close, outcome -> {
-                    outcome.ifPresent(known -> answer(close, known.zxid(), WriteReplies.frame(close, known)));
+                    outcome.filter(known -> isNext)
+                            .ifPresent(known -> answer(close, known.zxid(), WriteReplies.frame(close, known)));
                     link.closeAfterFlush("the client closed its session");
                 })
                 .begin();
@@ -478,12 +481,15 @@ public final class RequestPipeline implements ConnectedClient {
     /**
      * Closes the pipeline: removes the client's waiting requests and, in turns, its watches.
      *
-     * @param outliving requests that arrived but were not taken; the writes among them are still executed
+     * @param outliving requests that arrived but were not taken; the writes among them are still executed,
+     *     unless earlier ones were dropped
      */
     public void close(List<PendingRequest> outliving) {
         assert link.inEventLoop() && !parts.state().lock().isHeld();
+        boolean hasDroppedRequests;
         parts.state().lock().lockShared();
         try {
+            hasDroppedRequests = isClosed;
             isClosed = true;
             queue.close();
             parts.state().detach(this);
@@ -492,7 +498,7 @@ public final class RequestPipeline implements ConnectedClient {
         }
         DeadWatcher.remove(parts.state().watches().removal(this), link, parts.statistics());
         for (PendingRequest request : outliving) {
-            if (request.call().isWrite()) {
+            if (request.call().isWrite() && !hasDroppedRequests) {
                 parts.batcher().add(parts.growth().applyTo(request));
             } else {
                 request.memory().release();

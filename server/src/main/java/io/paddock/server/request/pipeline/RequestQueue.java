@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +55,7 @@ final class RequestQueue {
     private final ClientReads reads;
     private final ClientLink link;
     private final Runnable onAnswered;
+    private final Consumer<String> onFailure;
     private final Deque<PendingRequest> queue = new ArrayDeque<>();
 
     private int writes;
@@ -80,8 +82,10 @@ final class RequestQueue {
 
     /**
      * @param onAnswered runs, with the lock held, after reads were answered that had waited for the disk or for memory
+     * @param onFailure closes this queue and the connection, for a reason
      */
-    RequestQueue(Parts parts, ClientReads reads, ClientLink link, Runnable onAnswered) {
+    RequestQueue(Parts parts, ClientReads reads, ClientLink link, Runnable onAnswered, Consumer<String> onFailure) {
+        this.onFailure = onFailure;
         this.onAnswered = onAnswered;
         this.parts = parts;
         this.reads = reads;
@@ -107,11 +111,11 @@ final class RequestQueue {
         return REQUEST_BYTES + (isReserved ? 0 : (long) request.bytes() * HeldMemory.COPIES);
     }
 
-    /** Adds a request. Returns false for a write that must wait for the reads before it. */
+    /** Adds a request. Returns false for a write that must wait for the reads before it, or if one of them closed the queue. */
     boolean add(PendingRequest next) {
         assert link.inEventLoop();
         if (next.call().isWrite()) {
-            if (mustWait()) {
+            if (mustWait() || isClosed) {
                 return false;
             }
             hasSlowRead = false;
@@ -179,8 +183,11 @@ final class RequestQueue {
         portionLeft -= Math.max(ANSWER_BYTES_MIN, length);
     }
 
-    /** Removes the first request, which was answered. */
+    /** Removes the first request, which was answered, unless it has closed the queue instead. */
     void remove() {
+        if (isClosed) {
+            return;
+        }
         PendingRequest done = queue.remove();
         bytes -= REQUEST_BYTES + done.bytes();
         unreservedBytes -= unreservedBytes(done);
@@ -287,7 +294,7 @@ final class RequestQueue {
     UnloadedRecords answerBefore(PendingRequest write, ReadView view, OptionalLong count) {
         isApplying = true;
         try {
-            for (PendingRequest head = queue.peek(); head != write; head = queue.peek()) {
+            for (PendingRequest head = queue.peek(); head != write && !isClosed; head = queue.peek()) {
                 if (head == null || head.call().isWrite()) {
                     throw new IllegalStateException("expected " + write + " next but found " + head);
                 }
@@ -309,7 +316,7 @@ final class RequestQueue {
             return reads.answer(read, view, count);
         } catch (RuntimeException fault) {
             LOG.error("unexpected failure while answering {}; closing its connection", read, fault);
-            link.closeAfterFlush("internal error");
+            onFailure.accept("internal error");
             return UnloadedRecords.NOTHING;
         }
     }

@@ -117,7 +117,7 @@ public final class ClientReads {
         Session session = state.sessions().find(client.sessionId());
         boolean hasEnded = !session.exists() || session.isEnding();
         if (hasEnded || !session.owner().equals(client.owner())) {
-            client.closeAfterFlush("the session has " + (hasEnded ? "ended" : "moved"));
+            client.abandon("the session has " + (hasEnded ? "ended" : "moved"));
             return UnloadedRecords.NOTHING;
         }
         return reply(read, body -> body.data(call.path()));
@@ -136,7 +136,7 @@ public final class ClientReads {
 
     /** The client would not notice a refusal, and wait for events that never arrive. */
     private UnloadedRecords closeForWatches() {
-        client.close("this server has no memory for its watches");
+        client.abandon("this server has no memory for its watches");
         return UnloadedRecords.NOTHING;
     }
 

@@ -58,24 +58,29 @@ final class UnappliedBatches {
         }
 
         /**
-         * Returns the encoding for an entry of {@code term}, with a no-op for each write of another term. The sequence
+         * Returns the encoding for an entry of {@code term}, with a no-op for each write of another term, or that
+         * is withdrawn. The sequence
          * number and the position of each request stay. So if an earlier copy is committed too, the state machine
          * still applies each position once, from the copy that reaches it first.
          */
         byte[] bytesIn(long term) {
             for (PendingRequest write : requests) {
-                if (ServerRequester.isOutdated(write, term)) {
+                if (isOutdated(write, term)) {
                     return withoutOutdated(term);
                 }
             }
             return bytes;
         }
 
+        private static boolean isOutdated(PendingRequest write, long term) {
+            return write.isWithdrawn() || ServerRequester.isOutdated(write, term);
+        }
+
         private byte[] withoutOutdated(long term) {
             Batch batch = CommandCodec.decodeBatch(bytes);
             List<Request> current = new ArrayList<>(batch.requests());
             for (int i = 0; i < current.size(); i++) {
-                if (ServerRequester.isOutdated(requests.get(i), term)) {
+                if (isOutdated(requests.get(i), term)) {
                     current.set(i, new Request(0, current.get(i).owner(), List.of(), new Command.Sync()));
                 }
             }
@@ -175,6 +180,7 @@ final class UnappliedBatches {
 
     /** Returns the batches to send again if all may be lost. */
     synchronized List<Unapplied> takeAll() {
+        batches.forEach(batch -> batch.requests().forEach(PendingRequest::withdrawIfAbandoned));
         silentSinceNanos = System.nanoTime();
         isDue = false;
         return isPostponed ? List.of(batches.element()) : List.copyOf(batches);

@@ -35,7 +35,9 @@ import org.jctools.queues.MpscUnboundedArrayQueue;
  * after a change of the leader, a broken connection, a failed submission, a gap that the state machine reports, or a
  * long silence. The state machine skips duplicates. If it postpones a batch because of its {@link Cost}, only that batch
  * is sent again, until it is applied. A write that {@link ServerRequester#writeIn belongs to a term} leaves only for the
- * log of that term; every other copy of its batch has a no-op in its place.
+ * log of that term; every other copy of its batch has a no-op in its place. So has a handshake that has waited through
+ * such an interruption, once its client {@link PendingRequest#withdrawIfAbandoned has given up}. One that only waits behind
+ * other writes stays, because it may be the last sign of life of a client whose servers are all slow.
  *
  * <p>It has no thread of its own, because passing a write to another thread costs as much as the work itself. Every
  * thread that adds a write or completes an entry calls {@link #move} without holding a lock. If another thread is
@@ -88,6 +90,9 @@ public final class WriteBatcher implements Runnable {
 
     /** When the last entry or batch left, by {@link System#nanoTime}. */
     private long leftNanos = System.nanoTime();
+
+    /** When batches were last sent again or found overdue, by {@link System#nanoTime}. */
+    private long interruptedNanos = System.nanoTime();
 
     /** Runs tasks later. */
     public interface Later {
@@ -335,8 +340,10 @@ public final class WriteBatcher implements Runnable {
             return false;
         }
         if (mustSendAgain.getAndSet(false)) {
+            interruptedNanos = System.nanoTime();
             resend();
         } else if (isOverdue()) {
+            interruptedNanos = System.nanoTime();
             probeOrResend();
         }
         return switch (route) {
@@ -427,6 +434,9 @@ public final class WriteBatcher implements Runnable {
                 break;
             }
             proposer.countWaiting(-1, -write.bytes());
+            if (write.receivedNanos() - interruptedNanos < 0) {
+                write.withdrawIfAbandoned();
+            }
             Request request = request(write);
             requests.add(write);
             commands.add(request);

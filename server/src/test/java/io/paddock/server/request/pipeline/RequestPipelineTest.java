@@ -11,6 +11,7 @@ import io.paddock.server.request.pipeline.OneServer.Frame;
 import io.paddock.server.request.state.ClientWakeups;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OpCode;
+import io.paddock.tree.Bytes;
 import io.paddock.tree.CreateMode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -313,6 +314,81 @@ class RequestPipelineTest {
         fresh.frames().clear();
         fresh.send(new Call.Exists("/late", false));
         assertThat(fresh.frames()).extracting(Frame::error).containsExactly(ErrorCode.NO_NODE.code());
+    }
+
+    /** Clients match replies to requests by their order, and kazoo ends its thread at a gap. */
+    @Test
+    void aConnectionThatItsSessionHasLeftSkipsNoReply() {
+        List<Call> calls = List.of(
+                OneServer.set("/"),
+                new Call.Exists("/", false),
+                new Call.Sync(Bytes.EMPTY),
+                new Call.Write(new Command.CloseSession()));
+        for (int order = 0; order < 4 * 4 * 4 * 2; order++) {
+            Client old = server.client();
+            if (order % 2 == 0) {
+                server.expire(old);
+            } else {
+                long id = old.pipeline().sessionId();
+                server.connection().connect(id, new Command.AttachSession(OneServer.password(id), 10_000));
+            }
+
+            old.send(calls.get(order / 2 % 4), calls.get(order / 8 % 4), calls.get(order / 32));
+            server.applyAll();
+            old.send(new Call.Exists("/", false));
+
+            assertThat(old.frames())
+                    .as("order %d", order)
+                    .extracting(Frame::xid)
+                    .isEqualTo(xids(old.frames().size()));
+        }
+    }
+
+    @Test
+    void aHandshakeThatItsClientGaveUpDuringAnOutageDoesNotTakeTheSessionAway() {
+        Client owner = server.client();
+        server.batcher().waitForLeader();
+        abandonHandshakeFor(owner);
+
+        server.batcher().lead(2);
+        server.applyAll();
+
+        assertThat(owner.closedBecause()).isEmpty();
+    }
+
+    @Test
+    void suchAHandshakeIsNotSentAgainAfterItWasLost() {
+        Client owner = server.client();
+        server.batcher().follow();
+        server.runTasks();
+        abandonHandshakeFor(owner);
+
+        server.batcher().lead(2);
+        server.applyAll();
+
+        assertThat(owner.closedBecause()).isEmpty();
+    }
+
+    /** If all servers are that slow, nothing else shows the leader that the client lives. */
+    @Test
+    void aHandshakeThatOnlyWaitedBehindOtherWritesStillRenewsTheSession() {
+        Client owner = server.client();
+        abandonHandshakeFor(owner);
+
+        server.applyAll();
+
+        assertThat(owner.closedBecause()).contains("moved");
+    }
+
+    private void abandonHandshakeFor(Client owner) {
+        RequestPipeline late = server.connection().pipeline();
+        long id = owner.pipeline().sessionId();
+        Call attach = new Call.Write(new Command.AttachSession(OneServer.password(id), 10_000));
+        late.connect(new PendingRequest(late, 0, OpCode.CREATE_SESSION, attach, late.identities(), 0), id, true, 0);
+        if (server.batcher().forwards()) {
+            server.batcher().move();
+        }
+        late.close(List.of());
     }
 
     @Test
