@@ -49,6 +49,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     /** A client with more requests at once is busy. */
     private static final int QUIET_REQUESTS_MAX = 4;
 
+    /** Decoded, the shortest paths take eleven times their length, which must fit into the memory for clients. */
+    private static final int LONGEST_WATCHES_IN_BUDGET = 16;
+
     private enum State {
         /** The first frame has not arrived. */
         FRESH,
@@ -131,6 +134,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private LeaseCheck lease;
     private SilenceCheck silence;
     private boolean isReadOnly;
+    private boolean isResumed;
 
     private volatile boolean isFourLetterCommand;
     private volatile boolean isSecure;
@@ -437,8 +441,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         if (state == State.FRESH && answerFourLetterCommand(length)) {
             return false;
         }
-        if (length < 0 || length > gate.limits().frameBytesMax()) {
-            refusals.refuseFrame(length, state == State.FRESH);
+        if ((length < 0 || length > gate.limits().frameBytesMax()) && !admitsOverlong(length)) {
             return false;
         }
         if (state == State.OPEN && !large.hasRoom(length)) {
@@ -470,6 +473,29 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         }
         memory.take().release();
         return true;
+    }
+
+    /**
+     * Returns whether a frame beyond {@code jute.maxbuffer} may be read. The C client restores all its watches in one
+     * request, which never enters the log, and sends its length first. So a resumed session may have to wait for the header.
+     * Any other such frame closes the connection.
+     */
+    private boolean admitsOverlong(int length) {
+        int header = dialect.headerBytes();
+        long watchesBytesMax =
+                Math.max(gate.limits().frameBytesMax(), gate.budget().bytesMax() / LONGEST_WATCHES_IN_BUDGET);
+        boolean mayBeWatches = state == State.OPEN && length >= header;
+        OpCode code = mayBeWatches && frames.hasFrame(header) ? OpCode.of(frames.opCode(header)) : OpCode.UNKNOWN;
+        if (code == OpCode.SET_WATCHES || code == OpCode.SET_WATCHES2) {
+            if (length > watchesBytesMax) {
+                refusals.refuse(Refusal.WATCHES_LENGTH, length, watchesBytesMax);
+            }
+            return length <= watchesBytesMax;
+        }
+        if (!mayBeWatches || !isResumed || frames.hasFrame(header) || length > watchesBytesMax) {
+            refusals.refuseFrame(length, state == State.FRESH);
+        }
+        return false;
     }
 
     /** Needs only the header, so that a large request holds no memory while it waits. */
@@ -520,6 +546,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             refusals.refuse(Refusal.MALFORMED, malformed.getMessage());
             return;
         }
+        isResumed = !handshake.get().isNew();
         become(State.WAITING, "a handshake");
         tryHandshake();
     }

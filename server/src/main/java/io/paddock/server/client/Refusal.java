@@ -22,6 +22,9 @@ public enum Refusal {
     REQUEST_LENGTH(
             "its request has %d bytes, and jute.maxbuffer allows %d",
             "Store less data in one znode or transaction, or raise jute.maxbuffer on all servers and clients"),
+    WATCHES_LENGTH(
+            "it restores its watches with a request of %d bytes, and this server accepts %d",
+            "Let the client watch fewer znodes, or raise PADDOCK_HEAP"),
     MULTI_PARTS(
             "its multi has more than the %d parts that a server accepts",
             "Send fewer operations in one request; in ClickHouse, insert fewer rows at once"),

@@ -149,7 +149,7 @@ final class SessionHandshake {
         return true;
     }
 
-    private boolean isNew() {
+    boolean isNew() {
         return hello.sessionId() == 0;
     }
 

@@ -8,6 +8,9 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.shell.ShellProgram;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.wire.RawClient;
+import io.paddock.cluster.wire.Received;
+import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -108,6 +111,20 @@ final class LongListingsTest {
             }
         } finally {
             client.close();
+        }
+    }
+
+    /** The C client sends all its watches in one request. */
+    @Test
+    void watchesBeyondTheLimitOfARequestAreRestored() throws Exception {
+        String missing = "/" + "w".repeat(1_300_000);
+        try (RawClient client = RawClient.openSession(ensemble.server(1).address(), TIMEOUT_MS)) {
+            Received.Reply reply = client.call(Requests.setWatches(1, 0, "/big", missing), Deadline.in(TIMEOUT));
+
+            assertThat(reply.error()).isZero();
+            assertThat(client.events()).hasSize(2);
+            assertThatThrownBy(() -> client.call(Requests.exists(2, missing), Deadline.in(TIMEOUT)))
+                    .isInstanceOf(IOException.class);
         }
     }
 
