@@ -218,6 +218,12 @@ final class ConfigReview {
                 !auth.enforcedSchemes().isEmpty(),
                 SCHEMES,
                 "clients need not authenticate; set enforce.auth.enabled=true");
+        if (auth.enforcedSchemes().contains(AclScheme.DIGEST) && auth.digestEnabled()) {
+            source.warn(
+                    source.find(SCHEMES).orElseThrow(),
+                    "lists digest, which admits any user name with any password; only ACLs then protect znodes."
+                            + " To keep strangers out, list only sasl or x509");
+        }
         warnUnless(
                 hasCertificates(),
                 "X509AuthenticationProvider.superUser",
