@@ -110,6 +110,11 @@ public final class CopiedLog {
         return Math.max(base.index(), keptLast());
     }
 
+    /** Returns the position of {@link #last}. */
+    public LogPosition end() {
+        return new LogPosition(kept.stream().mapToLong(Piece::term).reduce(base.term(), Math::max), last());
+    }
+
     /** Returns the last entry of which the files show a trace. */
     public long lastKnown() throws IOException {
         return afterGap.stream()
@@ -123,7 +128,7 @@ public final class CopiedLog {
             mark.store(directory, FlushMark.NONE);
         }
         MetadataFiles metadata = new MetadataFiles(directory);
-        long term = kept.stream().mapToLong(Piece::term).reduce(base.term(), Math::max);
+        long term = end().term();
         if (metadata.term() < term) {
             DurableFiles.replace(metadata.voteFile(), VoteFile.encode(term, ""));
         }

@@ -83,7 +83,8 @@ class ConfigReviewTest {
 
     @Test
     void enforcingDigestCausesAWarningBecauseItAdmitsAnyPassword() throws ConfigException {
-        assertThat(fixture.parseMore("enforce.auth.enabled=true\nenforce.auth.schemes=digest").notices())
+        assertThat(fixture.parseMore("enforce.auth.enabled=true\nenforce.auth.schemes=digest")
+                        .notices())
                 .singleElement()
                 .satisfies(notice -> assertThat(notice.text())
                         .startsWith("conf/zoo.cfg:4: enforce.auth.schemes lists digest, which admits any user name"));

@@ -28,7 +28,8 @@ public record AdmissionSettings(int self, List<RaftMember> listed, Set<Option> o
         return isStandalone(listed);
     }
 
-    static boolean isStandalone(List<RaftMember> servers) {
+    /** Returns whether this is the membership of a standalone server. */
+    public static boolean isStandalone(List<RaftMember> servers) {
         return servers.size() == 1 && servers.get(0).raftPort() == RaftMember.NO_PORT;
     }
 

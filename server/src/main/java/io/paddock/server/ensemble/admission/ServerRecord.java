@@ -90,6 +90,17 @@ public record ServerRecord(
         return with(Condition.CORRUPT_LOG, damage).edited(draft -> draft.task = Task.NONE);
     }
 
+    /**
+     * Returns the record of a standalone server that continues without its last entries. It skips the terms of the rollback,
+     * or servers that join it later would seem to have lost entries.
+     */
+    public ServerRecord after(Rollback done) {
+        return edited(draft -> {
+            draft.rollback = Optional.of(done);
+            draft.termMin = Math.max(termMin, done.term());
+        });
+    }
+
     /** Returns the record after the server has moved the files that its task names out of the way. */
     public ServerRecord afterSettingAside() {
         return edited(draft -> draft.task = switch (task) {

@@ -9,6 +9,10 @@ import io.paddock.raft.ratis.CopiedLog;
 import io.paddock.raft.ratis.KeptLog;
 import io.paddock.raft.ratis.StoredLog;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.admission.AdmissionSettings;
+import io.paddock.server.ensemble.admission.RecordFile;
+import io.paddock.server.ensemble.admission.Rollback;
+import io.paddock.server.ensemble.admission.ServerRecord;
 import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.ensemble.replica.VerifiedSnapshots;
 import io.paddock.server.request.state.PublishedState;
@@ -22,6 +26,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,10 +39,12 @@ public final class HotCopy {
     private static final Logger LOG = LoggerFactory.getLogger(HotCopy.class);
 
     private final DataDirectory data;
+    private final String cluster;
     private final StoredLog log;
     private final SnapshotFiles snapshots;
 
-    private HotCopy(DataDirectory data, StoredLog log) throws IOException {
+    private HotCopy(DataDirectory data, String cluster, StoredLog log) throws IOException {
+        this.cluster = cluster;
         this.data = data;
         this.log = log;
         snapshots = SnapshotFiles.open(data.checkpoints());
@@ -49,7 +56,7 @@ public final class HotCopy {
         StoredLog log = new StoredLog(
                 RaftSettings.logDirectory(data.log(), config.ensemble().clusterName()));
         if (config.ensemble().isStandalone() && note.isCopied() && log.exists()) {
-            new HotCopy(data, log).repair(opener);
+            new HotCopy(data, config.ensemble().clusterName(), log).repair(opener);
         }
         note.delete();
     }
@@ -74,6 +81,9 @@ public final class HotCopy {
                         + " at least {} later ones",
                 copied.get().last(),
                 copied.get().lastKnown() - copied.get().last());
+        if (copied.get().lastKnown() > copied.get().last()) {
+            recordRollback(copied.get().end());
+        }
         for (Checkpoint checkpoint : snapshots.newestFirst()) {
             if (!sound.contains(checkpoint)) {
                 snapshots.drop(checkpoint);
@@ -84,6 +94,23 @@ public final class HotCopy {
         }
         copied.get().repair();
         dropLaterRecords(copied.get().last());
+    }
+
+    /** Must precede the repair, which removes the evidence. Without a sound record, the server does not start anyway. */
+    private void recordRollback(LogPosition end) throws IOException {
+        OptionalInt server = RecordFile.serverAt(data.root());
+        if (server.isEmpty()) {
+            return;
+        }
+        RecordFile file = new RecordFile(data.root(), data.log(), cluster, server.getAsInt());
+        ServerRecord record = file.read();
+        if (record.condition() == ServerRecord.Condition.SOUND
+                && AdmissionSettings.isStandalone(record.membership().servers())) {
+            file.write(record.after(new Rollback(end, System.currentTimeMillis())));
+            LOG.warn(
+                    "the ensemble was rolled back: the copy ends at entry {}, and lacks writes that were acknowledged",
+                    end.index());
+        }
     }
 
     private KeptLog keptLog() {

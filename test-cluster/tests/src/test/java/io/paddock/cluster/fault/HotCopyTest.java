@@ -10,6 +10,7 @@ import io.paddock.cluster.ensemble.LogDamage;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -72,6 +73,34 @@ final class HotCopyTest {
 
             assertThat(logOf(server).split("is a copy that was made while the server ran", -1))
                     .hasSize(COPIES + 1);
+        });
+    }
+
+    @Test
+    void aCopyThatLacksAcknowledgedWritesIsReportedAsARollback() throws Exception {
+        FaultTrial.run(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded(), ensemble -> {
+            ServerProcess server = ensemble.server(1);
+            Path incomplete = ensemble.folder().resolve("incomplete");
+            createAt(server, "/writes", new byte[0]);
+            bytesMax = 100;
+            try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
+                copy(server.dataFolder(), incomplete, client.zookeeper());
+                client.zookeeper().create("/lost", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+            }
+            Path mark = LogDamage.openSegment(server).orElseThrow().resolveSibling("flushed");
+            server.stop();
+            Files.write(incomplete.resolve(server.dataFolder().relativize(mark)), Files.readAllBytes(mark));
+            server.putBack(incomplete);
+
+            for (int start = 0; start < 2; start++) {
+                server.start();
+                createAt(server, "/later" + start, new byte[0]);
+
+                assertThat(EmbeddedShell.outputOf(server.connectString(), "health", "-p"))
+                        .contains("was rolled back to entry");
+                server.stop();
+            }
+            assertThat(logOf(server)).containsOnlyOnce("the ensemble was rolled back");
         });
     }
 
