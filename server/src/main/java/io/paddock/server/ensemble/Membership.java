@@ -132,6 +132,7 @@ public record Membership(
                 data.root(), config.ensemble().members(), config.ensemble().reconfigEnabled());
         RaftSettings raft =
                 MembershipFactory.raft(config, RecordFile.serverAt(data.root()), data.log(), keys, listed.moved());
+        new UnusedStandalone(data, raft, own).renew();
         Admission admission = new Admission(
                 new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId()),
                 diskOf(raft, own),

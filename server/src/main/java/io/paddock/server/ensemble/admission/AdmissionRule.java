@@ -328,7 +328,10 @@ public final class AdmissionRule {
         Set<Integer> founders = new TreeSet<>(replies.keySet());
         founders.removeIf(peer -> {
             ServerReport report = replies.get(peer).report();
-            return !report.hasLog() || !report.membership().includes(settings.self());
+            // The source of a branch without a leader is another former standalone server, and has formed nothing.
+            return !report.hasLog()
+                    || report.isSourceOfBranch()
+                    || !report.membership().includes(settings.self());
         });
         Quorum listed = Quorum.ofMembers(settings.listed());
         if (!founders.isEmpty() && listed.meetsEveryQuorum(founders)) {

@@ -27,7 +27,7 @@ public final class ClusterId {
     }
 
     /** Returns whether the ID preceded the first transaction, so that every state with a transaction has it. */
-    static boolean isFromTheStart(long id) {
+    public static boolean isFromTheStart(long id) {
         return isNamed(id) && (id & FROM_THE_START) != 0;
     }
 

@@ -48,12 +48,12 @@ public final class Outlook {
      * @param listed the {@code server.N} lines
      */
     public static Optional<Standstill> now(Map<Integer, ServerReport> reports, List<RaftMember> listed) {
-        return new Outlook(reports, listed, false).standstill();
+        return new Outlook(reports, listed, false).standstill(Set.of());
     }
 
     /** Like {@link #now}, for the time after the stopped ones among these servers have started. */
     public static Optional<Standstill> afterStart(Map<Integer, ServerReport> reports, List<RaftMember> listed) {
-        return new Outlook(reports, listed, true).standstill();
+        return new Outlook(reports, listed, true).standstill(Set.of());
     }
 
     /** Like {@link #now}, for the answers that one server has. Nothing before they are complete, or before a bootstrap. */
@@ -67,8 +67,12 @@ public final class Outlook {
         boolean isKnown = survey.isComplete()
                 && own.phase() != Phase.FENCED
                 && reports.values().stream().noneMatch(report -> report.phase() == Phase.ASKING && !report.hasLog())
-                && reports.values().stream().anyMatch(ServerReport::showsEnsemble);
-        return isKnown ? now(reports, settings.listed()) : Optional.empty();
+                && (reports.values().stream().anyMatch(ServerReport::showsEnsemble)
+                        || !survey.foreign().isEmpty());
+        return isKnown
+                ? new Outlook(reports, settings.listed(), false)
+                        .standstill(survey.foreign().keySet())
+                : Optional.empty();
     }
 
     /** Returns the report after the server has read its log, and the others have confirmed its start. */
@@ -126,9 +130,12 @@ public final class Outlook {
         return new AdmissionState(next, phase, reports.keySet(), sponsors, electable, true, false, 0);
     }
 
-    private Optional<Standstill> standstill() {
+    /** @param foreign the servers that answer with another cluster ID */
+    private Optional<Standstill> standstill(Set<Integer> foreign) {
         boolean hasLeader = reports.values().stream().anyMatch(report -> report.leads() || report.isServing());
-        return hasLeader || admitted.keySet().stream().anyMatch(this::wins) ? Optional.empty() : Optional.of(explain());
+        return hasLeader || admitted.keySet().stream().anyMatch(this::wins)
+                ? Optional.empty()
+                : Optional.of(explain(foreign));
     }
 
     /** Raft's part: a candidate counts by the membership in its own log, and gets no vote from a newer log. */
@@ -148,7 +155,7 @@ public final class Outlook {
                 && used.quorum().isMetBy(votes);
     }
 
-    private Standstill explain() {
+    private Standstill explain(Set<Integer> foreign) {
         Set<Integer> missing = new TreeSet<>(membership.quorum().voters());
         missing.removeAll(reports.keySet());
         Set<Integer> lost = voters(report -> report.phase() == Phase.WAITING || report.phase() == Phase.LEARNING);
@@ -159,7 +166,11 @@ public final class Outlook {
             missing.addAll(RaftMember.voters(listed));
             missing.removeAll(reports.keySet());
         }
+        Set<Integer> apart = new TreeSet<>(missing);
+        apart.retainAll(foreign);
+        missing.removeAll(apart);
         List<String> causes = new ArrayList<>();
+        add(causes, apart, "has another cluster ID", "have another cluster ID");
         add(
                 causes,
                 voters(ServerReport::hasCutLog),
@@ -172,10 +183,16 @@ public final class Outlook {
         if (causes.isEmpty()) {
             causes.add("a server that is no voter any more has the newest log");
         }
-        String remedy = missing.isEmpty()
+        return new Standstill(String.join(", and ", causes), remedy(missing, apart), concernsData);
+    }
+
+    private static String remedy(Set<Integer> missing, Set<Integer> apart) {
+        if (!missing.isEmpty()) {
+            return "Start " + names(missing) + ", or repair the network. If that is impossible, run 'paddock recover'.";
+        }
+        return apart.isEmpty()
                 ? "Check that all disks are mounted. If they are, run 'paddock recover'."
-                : "Start " + names(missing) + ", or repair the network. If that is impossible, run 'paddock recover'.";
-        return new Standstill(String.join(", and ", causes), remedy, concernsData);
+                : "Check the server.N lines. If they are right, run 'paddock recover' to choose one copy.";
     }
 
     private Set<Integer> voters(Predicate<ServerReport> property) {

@@ -54,6 +54,9 @@ public record ServerRecord(
             Set.of(),
             false);
 
+    /** The record of a new server that has yet to move the files of its time as an unused standalone server away. */
+    public static final ServerRecord RENEWED = EMPTY.edited(draft -> draft.task = Task.SET_ASIDE_ALL);
+
     /** Copies the set. */
     public ServerRecord {
         spentAllowances = Set.copyOf(spentAllowances);

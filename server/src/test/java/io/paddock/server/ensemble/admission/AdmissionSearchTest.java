@@ -248,6 +248,25 @@ final class AdmissionSearchTest {
                                 .search(wipe().or(crash()), write()),
                         WIPED_WITHOUT_WITNESS),
                 scope(
+                        "unused standalone servers",
+                        () -> new Scenario("1 2 3")
+                                .withUnusedStandalone(1, 2, 3)
+                                .search(crash())),
+                scope(
+                        "growth next to unused standalone servers",
+                        () -> serving("1:standalone")
+                                .write()
+                                .prepare("1 2 3", 1)
+                                .then(configure("1 2 3", BOOTSTRAP_NEEDS_ALL), 2, 3)
+                                .withUnusedStandalone(2, 3)
+                                .search(crash(), write())),
+                scope(
+                        "an unused copy returns to its ensemble",
+                        () -> three().stop(2)
+                                .then(wipe(), 2)
+                                .withUnusedStandalone(2)
+                                .search(crash(), write())),
+                scope(
                         "growth is taken back",
                         () -> serving("1:standalone")
                                 .write()

@@ -124,6 +124,19 @@ final class Scenario {
         return this;
     }
 
+    /** Gives these servers the files of standalone servers without a transaction, after their first start with lines. */
+    Scenario withUnusedStandalone(int... ids) {
+        for (int id : ids) {
+            ModelServer alone = serving(id + ":standalone").server(id);
+            world.edit(id, next -> {
+                next.takeDiskOf(alone);
+                next.stored = ServerRecord.RENEWED;
+                next.losses++;
+            });
+        }
+        return this;
+    }
+
     Scenario with(Sabotage sabotage) {
         world.shared.sabotage = sabotage;
         return this;

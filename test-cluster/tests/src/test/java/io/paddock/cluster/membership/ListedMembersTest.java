@@ -10,9 +10,11 @@ import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -109,6 +111,52 @@ final class ListedMembersTest {
             list(second, "server\\..*");
             second.start();
             assertThat(dataAt(awaitServing(second))).isEqualTo("before");
+        }
+    }
+
+    /** Without {@code myid}, each of them has been server 1. */
+    @Test
+    void standaloneServersWithoutATransactionFormAnEnsemble() throws Exception {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
+            for (ServerProcess server : ensemble.servers()) {
+                String all = Files.readString(server.config());
+                Path myid = server.dataFolder().resolve("myid");
+                list(server, "server\\..*");
+                Files.writeString(myid, server.id() == 3 ? "1" : String.valueOf(server.id()));
+                server.start();
+                awaitServing(server).stop();
+                Files.writeString(server.config(), all);
+                Files.writeString(myid, String.valueOf(server.id()));
+            }
+
+            for (ServerProcess server : ensemble.servers()) {
+                server.start();
+            }
+
+            for (ServerProcess server : ensemble.servers()) {
+                awaitMembers(server, "1", "2", "3");
+            }
+        }
+    }
+
+    @Test
+    void standaloneServersWithDataAllWaitAndNameTheCause() throws Exception {
+        try (LocalEnsemble ensemble =
+                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
+            for (ServerProcess server : ensemble.servers()) {
+                fillAlone(server);
+            }
+
+            for (ServerProcess server : ensemble.servers()) {
+                server.start();
+                Deadline.in(TIMEOUT).await("a branch", () -> logOf(server).contains("continues from the copy of this"));
+            }
+
+            String cause = "cannot elect a leader: servers 1, 2 have another cluster ID.";
+            ServerProcess last = ensemble.server(3);
+            Deadline.in(TIMEOUT).await("the cause in the log", () -> logOf(last).contains(cause));
+            assertThat(EmbeddedShell.outputOf(last.connectString(), "health")).contains(cause);
         }
     }
 
