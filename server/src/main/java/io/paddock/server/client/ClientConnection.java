@@ -640,6 +640,18 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
+    public void report(Shortage shortage) {
+        Refusal refusal = shortage == Shortage.MEMORY ? Refusal.MEMORY : Refusal.DISK_SPACE;
+        tasks.execute(() -> refusals.log(refusal, refusal.text()));
+    }
+
+    /** The HTTP API passes an error on to its caller, and ClickHouse would give up its session. */
+    @Override
+    public boolean reconnects() {
+        return !(context.channel() instanceof LocalChannel) && dialect.knowsThrottledOp();
+    }
+
+    @Override
     public boolean inEventLoop() {
         return context.executor().inEventLoop();
     }

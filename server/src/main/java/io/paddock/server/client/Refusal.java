@@ -16,6 +16,12 @@ public enum Refusal {
     SESSIONS(
             "no memory is left for a new session (paddock.clientBytesMax)",
             "Find the clients that abandon sessions with 'dump', or raise PADDOCK_HEAP"),
+    MEMORY(
+            "no memory is left for its watch, znode or reply (paddock.clientBytesMax)",
+            "Find the clients that hold the memory with 'wchc' and 'dump', or raise PADDOCK_HEAP"),
+    DISK_SPACE(
+            "its request adds data, and no quorum has disk space for that",
+            "Delete znodes or add space; 'health' names the full disks"),
     CONNECTION_RATE(
             "clients are connecting faster than connection_throttle_tokens allows",
             "Clients retry by themselves; if this lasts, raise connection_throttle_tokens"),

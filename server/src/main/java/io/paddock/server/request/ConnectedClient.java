@@ -1,6 +1,7 @@
 package io.paddock.server.request;
 
 import io.paddock.outcome.Change;
+import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.Outbox;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
@@ -38,6 +39,14 @@ public interface ConnectedClient extends PendingRequest.Requester {
      * watch. The caller holds the publish lock.
      */
     boolean mayWatch(String path);
+
+    /**
+     * Called when there is no memory for a read. Closes the connection if the read sets a watch and the client reconnects,
+     * because recipes read again after a reconnection, but not after an error. The caller holds the publish lock.
+     *
+     * @return whether the connection is closed; otherwise the caller answers with an error
+     */
+    boolean closesForMemory(Call read);
 
     /**
      * Queues the reply to a request. The caller holds the publish lock.

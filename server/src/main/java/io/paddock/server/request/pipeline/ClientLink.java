@@ -42,6 +42,23 @@ public interface ClientLink {
         closeNow("the session has moved to another server");
     }
 
+    /** Logs that this client's request is not served for lack of something. The caller may hold the publish lock. */
+    default void report(Shortage shortage) {}
+
+    /**
+     * Returns whether the client is a library of ZooKeeper, which resumes its session after a lost connection. The caller
+     * holds the publish lock.
+     */
+    default boolean reconnects() {
+        return false;
+    }
+
     /** Called when a request of {@code requestBytes} was answered. The caller holds the publish lock. */
     void answered(int requestBytes);
+
+    /** The reasons for which this server does not serve a request that ZooKeeper would. */
+    enum Shortage {
+        MEMORY,
+        DISK_SPACE
+    }
 }

@@ -14,6 +14,7 @@ import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.Room;
 import io.paddock.server.request.UnloadedRecords;
+import io.paddock.server.request.pipeline.ClientLink.Shortage;
 import io.paddock.server.request.read.ClientReads;
 import io.paddock.server.request.read.LongReplies;
 import io.paddock.server.request.wire.Call;
@@ -274,13 +275,37 @@ public final class RequestPipeline implements ConnectedClient {
             }
             return queue.add(pending);
         }
-        PendingRequest write = lasting.afforded(parts.growth().applyTo(pending));
+        PendingRequest write = withinLimits(pending);
         if (!queue.add(write)) {
             return false;
         }
         parts.batcher().add(write);
         parts.ensembleDelay().written(write.bytes());
         return true;
+    }
+
+    /** Returns the write, or a rejection in its place if this server lacks disk space or memory for it. */
+    private PendingRequest withinLimits(PendingRequest pending) {
+        PendingRequest fitting = parts.growth().applyTo(pending);
+        PendingRequest write = lasting.afforded(fitting);
+        boolean lacksSpace = fitting != pending && !fitting.call().equals(pending.call());
+        if (!lacksSpace && write == fitting) {
+            return write;
+        }
+        link.report(lacksSpace ? Shortage.DISK_SPACE : Shortage.MEMORY);
+        return link.reconnects() && RecipeRequests.isOne(pending.call())
+                ? write.withCall(RecipeRequests.REJECTED)
+                : write;
+    }
+
+    @Override
+    public boolean closesForMemory(Call read) {
+        link.report(Shortage.MEMORY);
+        // No client would notice that its watches were not restored.
+        if (read instanceof Call.SetWatches || (link.reconnects() && RecipeRequests.isOne(read))) {
+            abandon("this server has no memory for its watches");
+        }
+        return isClosed;
     }
 
     /** Copies what the event loop may read later without the lock. */
@@ -395,6 +420,8 @@ public final class RequestPipeline implements ConnectedClient {
             link.closeAfterFlush("the client closed its session");
         } else if (write.opCode() == OpCode.RECONFIG) {
             loop().execute(link::opened);
+        } else if (outcome.error() == ErrorCode.SYSTEM_ERROR && write.call().equals(RecipeRequests.REJECTED)) {
+            abandon("this server has no memory or disk space for its znode");
         }
     }
 

@@ -98,7 +98,7 @@ public final class ClientReads {
                 Call.AddWatch call = (Call.AddWatch) read.call();
                 WatchKind kind = call.recursive() ? WatchKind.PERSISTENT_RECURSIVE : WatchKind.PERSISTENT;
                 if (!watch(call.path(), kind)) {
-                    yield error(read, ErrorCode.THROTTLED_OP);
+                    yield withoutMemory(read);
                 }
                 yield reply(read, body -> body.number(ErrorCode.OK.code()));
             }
@@ -125,19 +125,14 @@ public final class ClientReads {
 
     /** Refuses a read whose records need more than all the memory for clients. */
     public UnloadedRecords refuseTooLong(PendingRequest read) {
-        if (read.call().kind() == Call.Kind.SET_WATCHES) {
-            return closeForWatches();
-        }
         if (read.call().kind() == Call.Kind.QUERIES) {
             statistics.count(Counter.KEEPER_READS_REJECTED);
         }
-        return error(read, ErrorCode.THROTTLED_OP);
+        return withoutMemory(read);
     }
 
-    /** The client would not notice a refusal, and wait for events that never arrive. */
-    private UnloadedRecords closeForWatches() {
-        client.abandon("this server has no memory for its watches");
-        return UnloadedRecords.NOTHING;
+    private UnloadedRecords withoutMemory(PendingRequest read) {
+        return client.closesForMemory(read.call()) ? UnloadedRecords.NOTHING : error(read, ErrorCode.THROTTLED_OP);
     }
 
     /**
@@ -208,7 +203,7 @@ public final class ClientReads {
             return error(read, ErrorCode.NO_AUTH);
         }
         if (call.watch() && !watch(call.path(), WatchKind.DATA)) {
-            return error(read, ErrorCode.THROTTLED_OP);
+            return withoutMemory(read);
         }
         if (!znode.exists()) {
             return error(read, ErrorCode.NO_NODE);
@@ -230,7 +225,9 @@ public final class ClientReads {
             if (room == Room.LATER) {
                 return UnloadedRecords.AWAITING_ROOM;
             }
-            refusal = room == Room.NOW ? ErrorCode.OK : ErrorCode.THROTTLED_OP;
+            if (room == Room.NEVER) {
+                return withoutMemory(read);
+            }
         }
         if (refusal != ErrorCode.OK) {
             return error(read, refusal);
@@ -243,7 +240,7 @@ public final class ClientReads {
             return missing(ColdKey.Part.DATA, call.path());
         }
         if (call.watch() && !watch(call.path(), WatchKind.DATA)) {
-            return error(read, ErrorCode.THROTTLED_OP);
+            return withoutMemory(read);
         }
         statistics.namespaces().read(call.path(), data.get().length());
         client.sends(call.path(), data.get().length());
@@ -262,7 +259,9 @@ public final class ClientReads {
             if (room == Room.LATER) {
                 return UnloadedRecords.AWAITING_ROOM;
             }
-            refusal = room == Room.NOW ? ErrorCode.OK : ErrorCode.THROTTLED_OP;
+            if (room == Room.NEVER) {
+                return withoutMemory(read);
+            }
         }
         if (refusal != ErrorCode.OK) {
             return error(read, refusal);
@@ -273,7 +272,7 @@ public final class ClientReads {
             return missing(ColdKey.Part.CHILDREN, call.path());
         }
         if (call.watch() && !watch(call.path(), WatchKind.CHILDREN)) {
-            return error(read, ErrorCode.THROTTLED_OP);
+            return withoutMemory(read);
         }
         statistics.namespaces().read(call.path(), children.get().utf8Bytes());
         client.sends(call.path(), BodyWriter.bytesOf(children.get()));
@@ -368,7 +367,7 @@ public final class ClientReads {
                 return UnloadedRecords.AWAITING_ROOM;
             }
             if (room == Room.NEVER) {
-                return error(read, ErrorCode.THROTTLED_OP);
+                return withoutMemory(read);
             }
             missing = parts.findContents();
         }
@@ -410,7 +409,7 @@ public final class ClientReads {
                 .orElseGet(() -> new WatchCatchUp(read, state.watches(), client));
         if (!current.isDone()) {
             if (!client.mayWatch("")) {
-                return closeForWatches();
+                return withoutMemory(read);
             }
             catchUp = Optional.of(current);
             Set<ColdKey> cold = current.proceed(view);

@@ -111,6 +111,41 @@ class ManyWatchesTest {
         assertThat(other.frames()).extracting(Frame::error).containsExactly(0);
     }
 
+    /** Recipes repeat these requests after a reconnection, but not after an error. */
+    @Test
+    void aWatchWithoutMemoryDisconnectsALibraryAndDropsItsLaterRequests() {
+        Client other = server.client();
+        List<Call> calls = List.of(
+                new Call.Exists("/", true),
+                new Call.GetData("/", true),
+                new Call.GetChildren("/", true, false),
+                new Call.AddWatch("/", true));
+        server.budget().addLasting(OneServer.BUDGET_BYTES);
+
+        for (Call call : calls) {
+            Client client = server.client().reconnecting();
+            client.send(new Call.Exists("/", false), call, OneServer.create("/later"), new Call.Exists("/", false));
+            server.applyAll();
+
+            assertThat(client.closedBecause()).as("%s", call).contains("no memory");
+            assertThat(client.frames()).extracting(Frame::xid).isSubsetOf(1);
+        }
+        other.send(new Call.Exists("/later", false));
+        assertThat(other.frames()).extracting(Frame::error).containsExactly(ErrorCode.NO_NODE.code());
+    }
+
+    @Test
+    void anEphemeralWithoutMemoryFailsWithAnErrorThatAllLibrariesKnowAndDisconnectsThem() {
+        Client client = server.client().reconnecting();
+        server.budget().addLasting(OneServer.BUDGET_BYTES);
+
+        client.send(OneServer.set("/"), OneServer.create("/e", CreateMode.EPHEMERAL), new Call.Exists("/", false));
+        server.applyAll();
+
+        assertThat(client.frames()).extracting(Frame::error).containsExactly(0, ErrorCode.SYSTEM_ERROR.code());
+        assertThat(client.closedBecause()).contains("no memory");
+    }
+
     private static void fill(Client greedy) {
         greedy.send(IntStream.range(0, TOO_MANY)
                 .mapToObj(i -> new Call.AddWatch(WATCHED + i, false))

@@ -213,6 +213,7 @@ public final class OneServer {
         private final List<PendingRequest> arrived = new ArrayList<>();
         private final List<Frame> frames = new ArrayList<>();
         private boolean isTaking = true;
+        private boolean reconnects;
         private int turns;
         private String closedBecause = "";
         private int xid;
@@ -249,6 +250,17 @@ public final class OneServer {
                     newestZxid);
             applyAll();
             frames.clear();
+        }
+
+        /** Makes it a library of ZooKeeper. Otherwise it gets errors, like the HTTP API. */
+        Client reconnecting() {
+            reconnects = true;
+            return this;
+        }
+
+        @Override
+        public boolean reconnects() {
+            return reconnects;
         }
 
         RequestPipeline pipeline() {

@@ -39,6 +39,7 @@ final class Sender implements AutoCloseable {
     private Optional<RawClient> client = Optional.empty();
     private Optional<HandshakeReply> session = Optional.empty();
     private Handshake firstHandshake = Handshake.forNewSession(SESSION_TIMEOUT_MS);
+    private boolean isClickHouse;
     private int xid;
 
     /** @param errors thread-safe */
@@ -53,6 +54,7 @@ final class Sender implements AutoCloseable {
         Map<Integer, Long> received = new HashMap<>();
         try (Sender clickHouse = new Sender(server, logins, received)) {
             clickHouse.firstHandshake = KeeperRequests.handshake(SESSION_TIMEOUT_MS);
+            clickHouse.isClickHouse = true;
             clickHouse.send(operations);
             clickHouse.endSession();
         }
@@ -120,6 +122,9 @@ final class Sender implements AutoCloseable {
             }
             if (next instanceof Received.Reply reply) {
                 error = reply.error();
+                if (error == SYSTEM_ERROR && !isClickHouse && open.take(Deadline.in(TIMEOUT)) instanceof Received.End) {
+                    throw new IOException("the server has no memory for an ephemeral or a container");
+                }
                 errors.merge(error, 1L, Long::sum);
                 unanswered--;
             }

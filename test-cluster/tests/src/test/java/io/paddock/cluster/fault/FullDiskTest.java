@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Random;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.QuotaExceededException;
+import org.apache.zookeeper.KeeperException.SystemErrorException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -81,6 +82,7 @@ final class FullDiskTest {
             awaitRejecting(full, "1");
             assertThatTheReasonIsGiven(roomy, httpPort);
             assertThatOnlyGrowthIsRejected(roomy);
+            assertThatTheZnodesOfRecipesEndTheConnection(roomy);
             ensemble.server(3).start();
             ensemble.awaitServing();
             awaitRejecting(roomy, "0");
@@ -131,6 +133,18 @@ final class FullDiskTest {
             zk.multi(List.of(Op.check("/a", 1), Op.delete("/a", -1)));
             assertThat(zk.exists("/a", false)).isNull();
         }
+    }
+
+    /** A leader latch creates its znode again after a reconnection, but not after an error. */
+    private static void assertThatTheZnodesOfRecipesEndTheConnection(ServerProcess server) throws Exception {
+        for (CreateMode mode : List.of(CreateMode.EPHEMERAL_SEQUENTIAL, CreateMode.CONTAINER)) {
+            try (OfficialClient client = connect(server)) {
+                assertThatThrownBy(() -> client.zookeeper().create("/b", SMALL, Ids.OPEN_ACL_UNSAFE, mode))
+                        .isInstanceOf(SystemErrorException.class);
+                soon().await("the connection ends", () -> client.disconnections() > 0);
+            }
+        }
+        assertThat(server.log()).content().contains("refused client 127.0.0.1: its request adds data");
     }
 
     @Test
