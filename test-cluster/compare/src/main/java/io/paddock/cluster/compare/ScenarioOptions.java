@@ -20,7 +20,7 @@ final class ScenarioOptions {
             names = "--scenarios",
             paramLabel = "NAME",
             split = ",",
-            description = "run these scenarios, margins or all")
+            description = "run these scenarios, margins, recipes or all")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--schedules", paramLabel = "N", description = "run N schedules of random faults")
@@ -85,6 +85,7 @@ final class ScenarioOptions {
         return switch (name) {
             case "all" -> Scenario.NAMED;
             case "margins" -> Scenario.MARGINS;
+            case "recipes" -> Scenario.RECIPES;
             default -> Scenario.known().filter(each -> each.name().equals(name)).toList();
         };
     }

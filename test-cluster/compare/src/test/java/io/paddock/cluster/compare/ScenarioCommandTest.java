@@ -80,6 +80,16 @@ final class ScenarioCommandTest {
     }
 
     @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @Tag("release")
+    void recipesRecoverFromEachTroubleOnBothSystems() throws Exception {
+        int status = run("--scenarios recipes --quick-start" + RECOVERY);
+
+        assertThat(status).as(output()).isZero();
+        assertThat(output()).contains("same: " + Scenario.RECIPES.size());
+    }
+
+    @Test
     @Tag("release")
     void zooKeeperCanBeComparedWithItself() throws Exception {
         int status = run("--scenarios leader-killed --right zookeeper --quick-start" + RECOVERY);

@@ -1,5 +1,6 @@
 package io.paddock.cluster.compare.scenario;
 
+import io.paddock.cluster.compare.recipes.GreedyClient;
 import io.paddock.cluster.faults.kernel.Volume;
 import io.paddock.cluster.faults.machine.FaultyMachine;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import org.apache.zookeeper.KeeperException;
 public record Scenario(String name, String description, OptionalLong schedule, Steps steps, Optional<Groups> groups) {
     private static final String STALLED_DISK = "stalled-disk";
     private static final String FROZEN_VOLUME = "frozen-volume";
+    private static final String CLASS_OF_CURATOR = "/org/apache/curator/x/discovery/ServiceDiscovery.class";
 
     /** The scenarios that measure the margins of locks. */
     public static final List<Scenario> MARGINS = List.of(
@@ -132,9 +134,45 @@ public record Scenario(String name, String description, OptionalLong schedule, S
                     scene -> ServerScenarios.cutOffQuorum(scene, List.of(1, 2, 4, 5)),
                     Optional.of(Groups.THREE_OF_THREE)));
 
+    /** The scenarios from which real recipes must recover. They run only on request. */
+    public static final List<Scenario> RECIPES = List.of(
+            of(
+                    "recipes-long-list",
+                    "A list of children passes 1 MB, and shrinks again. Recipes must recover.",
+                    RecipeScenarios.atFollower(RecipeScenarios::growList)),
+            of(
+                    "recipes-leader-killed",
+                    "The leader is killed, which Paddock hides from the clients of followers. Recipes must recover.",
+                    RecipeScenarios.atFollower(RecipeScenarios::killLeader)),
+            of(
+                    "recipes-leader-cut",
+                    "The leader is cut off from the other servers, but not from its clients. Recipes must recover.",
+                    RecipeScenarios.anywhere(RecipeScenarios::cutOffLeader)),
+            of(
+                    "recipes-follower-cut",
+                    "A follower is cut off, so that its clients move, and then returns. Recipes must recover.",
+                    RecipeScenarios.anywhere(RecipeScenarios::cutOffFollower)),
+            of(
+                    "recipes-quorum-lost",
+                    "A majority is killed and returns. Recipes must recover.",
+                    RecipeScenarios.anywhere(RecipeScenarios::loseQuorum)),
+            of(
+                    "recipes-expiry",
+                    "All sessions expire at once. Recipes must recover.",
+                    RecipeScenarios.anywhere(RecipeScenarios::expireSessions)),
+            of(
+                    "recipes-memory",
+                    "Another client takes all the memory that Paddock has for watches and ephemerals. Recipes must recover.",
+                    RecipeScenarios.atFollowerWith(GreedyClient.SMALL_BUDGET, RecipeScenarios::takeMemory)),
+            of(
+                    "recipes-throttle",
+                    "Another client floods a server that admits one request at a time. Recipes must recover.",
+                    RecipeScenarios.atFollowerWith(
+                            "-Dzookeeper.request_throttle_max_requests=1", RecipeScenarios::flood)));
+
     /** Returns each scenario that a user can name. */
     public static Stream<Scenario> known() {
-        return Stream.concat(NAMED.stream(), ON_REQUEST.stream());
+        return Stream.of(NAMED, RECIPES, ON_REQUEST).flatMap(List::stream);
     }
 
     private static Scenario of(String name, String description, Steps steps) {
@@ -160,6 +198,10 @@ public record Scenario(String name, String description, OptionalLong schedule, S
     Optional<String> obstacle() {
         if (needsVolumes() && !Volume.isPossible()) {
             return Optional.of("Freezing a file system needs root, loop devices, e2fsprogs and a C compiler (cc).");
+        }
+        if (RECIPES.contains(this) && Scenario.class.getResource(CLASS_OF_CURATOR) == null) {
+            return Optional.of(
+                    "Recipes need a checkout, or Curator's jars in lib/compare/lib (docs/learn/compare.md).");
         }
         return name.equals(STALLED_DISK) && !FaultyMachine.isPossible()
                 ? Optional.of("Stalling a disk needs a C compiler (cc) and the C library's headers.")
