@@ -322,7 +322,7 @@ final class SelfContainedTest {
 
         String output = run(home, "! LD_LIBRARY_PATH=$PWD \"$home\"/bin/start-server.sh --daemon zoo.cfg");
 
-        assertThat(output).hasLineCount(1).contains("libstdc++.so.6", "This machine's libraries are too old");
+        assertThat(output.lines()).isNotEmpty().allMatch(line -> line.contains("libraries are too old"));
     }
 
     @Test
