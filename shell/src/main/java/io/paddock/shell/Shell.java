@@ -117,7 +117,7 @@ public final class Shell {
     }
 
     private ExitStatus run(ShellOptions options) {
-        options.requireOneSource();
+        options.checkSources().ifPresent(warning -> output(OutputFormat.TEXT).remark(warning));
         if (!options.command().isEmpty()) {
             return oneShot(options, options.command());
         }

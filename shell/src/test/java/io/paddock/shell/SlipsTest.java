@@ -25,6 +25,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -169,21 +170,14 @@ class SlipsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            put /ann/app/port ''                             | would erase 2 bytes in /ann/app/port
-            set /ann/app/port -                              | would erase 2 bytes
-            txn 'set /ann/app/port -'                        | would erase 2 bytes
             set -v 0 /ann/app/port two words                 | must be a number
             delete -v 0 /ann/app/port /app                   | must be a number
-            delete -v 7 -v 0 /ann/app/port                   | -v is given twice
-            reconfig -remove 2 -remove 3                     | -remove is given twice
             reconfig -members ''                             | -members is empty
-            setAcl /ann/app world:anyone:                    | closes /ann/app to everybody
-            rm -r /ann /port                                 | Node does not exist: /port
+            setAcl /ann/app ip:10.0.0.1:                     | to close it on purpose, write world:anyone:
+            rm -r /ann /port                                 | Node does not exist: /port; nothing was deleted, and -f
             rm -r /ann /                                     | / cannot be removed
-            cd /anne; rm -r app                              | The last 'cd' has failed
+            cd /anne; rm -r app                              | may be the wrong znode; nothing was changed. Write an absolute path
             connect ''; rm -r /app                           | Not connected
-            get /app -s 127.0.0.1:1                          | does not choose the server
-            ls -s 127.0.0.1:1 /app                           | does not choose the server
             4lw ruok localhost:port                          | Bad server list
             snapshot save ''                                 | is empty
             """)
@@ -198,7 +192,7 @@ class SlipsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'set,/ann/app/port,', would erase 2 bytes",
+        "'set,/ann/app/port,', erases 2 bytes",
         "'set,/ann/app/port,-s,127.0.0.1:1', does not choose the server",
         "'rm,-rf,/ann,/port', /port does not exist. Delete /ann with",
         "'setAcl,-R,/,world:anyone:r', every znode"
@@ -213,6 +207,68 @@ class SlipsTest {
 
         run(false, words.split(",", -1));
         assertThat(tree()).isNotEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            put,/ann/app/port,                     | erases 2 bytes in /ann/app/port | /ann/app/port
+            put,/ann/app/port,@EMPTY               | erases 2 bytes                  | /ann/app/port
+            set,/ann/app/port,-                    | erases 2 bytes                  | /ann/app/port
+            txn,set /ann/app/port -                | erases 2 bytes                  | /ann/app/port
+            delete,-v,7,-v,0,/ann/app/port         | -v is given twice               | /ann/app/port
+            txn,delete -v 7 -v 0 /ann/app/port     | -v is given twice               | /ann/app/port
+            set,-v,0,/ann/app/port,81,7            | version is given twice          | /ann/app/port
+            -s,HOSTLESS,set,/ann/app/port,81       | The host is missing             | /ann/app/port
+            setAcl,/ann/app/port,world:anyone:     | closes /ann/app/port            | /ann/app/port
+            get,/app,-s,127.0.0.1:1                | does not choose the server      |
+            """)
+    void aDoubtfulLineWarnsAScriptAndAsksAPerson(String line, String doubt, String path, @TempDir Path directory)
+            throws Exception {
+        String[] words = line.replace(
+                        "EMPTY", Files.createFile(directory.resolve("list")).toString())
+                .replace("HOSTLESS", servers.substring(servers.indexOf(':')) + root)
+                .split(",", -1);
+        Stat before = bob.exists(root + "/ann/app/port", false);
+
+        assertThat(run(true, words)).isEqualTo(ExitStatus.REFUSED);
+        assertThat(printed.text()).contains(doubt, "Cancelled");
+        assertThat(bob.exists(root + "/ann/app/port", false)).isEqualTo(before);
+
+        assertThat(run(false, words)).as(printed.text()).isEqualTo(ExitStatus.DONE);
+        assertThat(printed.text()).contains("! Warning: ", doubt);
+        if (path != null) {
+            assertThat(isChanged(path, before)).isTrue();
+        }
+    }
+
+    private boolean isChanged(String path, Stat before) throws KeeperException, InterruptedException {
+        try {
+            return !before.equals(bob.exists(root + path, false));
+        } catch (KeeperException.NoAuthException closed) {
+            return true;
+        }
+    }
+
+    @Test
+    void theLastRootCountsAndYesAnswersTheQuestionAboutIt(@TempDir Path directory) throws Exception {
+        String source = Files.writeString(directory.resolve("app.yaml"), "a: 1").toString();
+
+        run(true, "apply", source, "--root", "/default", "--root", "/new", "--yes", "--no-backup");
+
+        assertThat(printed.text()).contains("Warning: --root is given twice");
+        assertThat(tree()).containsKey("/new/a").doesNotContainKey("/default");
+    }
+
+    @Test
+    void anEmptyListOfServersToAddIsNoUsageError() {
+        assertThat(run(false, "reconfig", "-add", "", "-remove", "77")).isNotEqualTo(ExitStatus.USAGE);
+        assertThat(printed.text()).contains("Warning: -add is empty");
+    }
+
+    @Test
+    void aReadAfterTheTextOfCommandsRunsWithAWarning() {
+        assertThat(run(false, "-c", "get /missing", "get", "/app")).isEqualTo(ExitStatus.DONE);
+        assertThat(printed.text()).contains("Warning: only the command runs");
     }
 
     @Test

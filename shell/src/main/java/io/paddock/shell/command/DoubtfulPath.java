@@ -55,14 +55,13 @@ public final class DoubtfulPath {
     private static void checkPlace(Invocation call, String path) {
         if (!path.startsWith("/") && call.session().workingPath().isInDoubt()) {
             throw ShellFailure.usage("The last 'cd' has failed or had an empty path, so '" + path
-                    + "' may be the wrong znode; nothing was changed");
+                    + "' may be the wrong znode; nothing was changed. Write an absolute path");
         }
         if (call.session().servers().startsWith(":")) {
-            Slips.askOrFail(
+            Slips.askOrWarn(
                     call,
-                    "The host is missing in '" + call.session().servers() + "'",
-                    "Run " + call.name() + " on this machine?",
-                    "write localhost for this machine");
+                    "The host is missing in '" + call.session().servers() + "', which means this machine",
+                    "Run " + call.name() + " here?");
         }
     }
 

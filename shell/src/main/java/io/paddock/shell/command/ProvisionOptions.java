@@ -109,7 +109,7 @@ public final class ProvisionOptions {
 
     public static Scope scope(Invocation call, String root, String source) {
         if (call.value("--source").filter(String::isBlank).isPresent()) {
-            throw call.usage("--source is empty; name the owner of the subtree");
+            Slips.askOrWarn(call, "--source is empty, so the owner of the subtree has no name", "Continue?");
         }
         Scope scope = new Scope(
                         root,
@@ -132,7 +132,7 @@ public final class ProvisionOptions {
     public static Scope scopeOfFile(Invocation call, String file) {
         Optional<String> typed = call.value("--root");
         if (typed.filter(String::isEmpty).isPresent()) {
-            throw call.usage("--root is empty; name the subtree of the source");
+            throw call.usage("--root is empty; name the subtree of the source, or / for the whole tree");
         }
         Scope named = scope(call, call.absolute(typed.orElse("/")), nameOf(file));
         Scope scope = named.withSource(named.source(), origin(call, file));

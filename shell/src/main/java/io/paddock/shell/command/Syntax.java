@@ -35,7 +35,7 @@ public final class Syntax {
     /** The labels of words that are completed as local files. */
     private static final Set<String> FILES = Set.of("backup", "command", "file", "folder", "source", "target");
 
-    /** The labels of values that do not choose what is written, so that a script may override them. */
+    /** The labels of values that do not choose what is written, so that overriding them needs no warning. */
     private static final Set<String> TUNING = Set.of("bytes", "BYTES", "seconds", "batch size", "text");
 
     private static final Pattern NEGATIVE_NUMBER = Pattern.compile("-\\.?\\d.*");
@@ -230,18 +230,16 @@ public final class Syntax {
         return parsed;
     }
 
-    /** Fails if valid words give an option two values, of which {@link #parse} keeps only the last. */
-    public void refuseRepeats(List<String> words) {
+    /** Returns the options to which valid words give several values, of which {@link #parse} keeps only the last. */
+    public List<String> repeatedOptions(List<String> words) {
         if (parsePlain(words).isPresent()) {
-            return;
+            return List.of();
         }
-        for (OptionSpec option :
-                parser().parseArgs(words.toArray(String[]::new)).matchedOptionsSet()) {
-            boolean isSingle = option.type() == String.class && !TUNING.contains(option.paramLabel());
-            if (isSingle && Set.copyOf(option.originalStringValues()).size() > 1) {
-                throw usage(option.longestName() + " is given twice, with different values");
-            }
-        }
+        return parser().parseArgs(words.toArray(String[]::new)).matchedOptionsSet().stream()
+                .filter(option -> option.type() == String.class && !TUNING.contains(option.paramLabel()))
+                .filter(option -> Set.copyOf(option.originalStringValues()).size() > 1)
+                .map(OptionSpec::longestName)
+                .toList();
     }
 
     private CommandLine parser() {

@@ -41,7 +41,10 @@ final class PlanSlips {
             String name = source.startsWith("@")
                     ? "the file " + source.substring(1)
                     : "the environment variable " + source.substring(source.indexOf(':') + 1);
-            throw SourceNode.failure(where, name + " is empty, which would erase the secret");
+            throw SourceNode.failure(
+                    where,
+                    name
+                            + " is empty, which would erase the secret; for an empty value, write \"\" in place of the $secret, in the source or in an overlay");
         }
     }
 

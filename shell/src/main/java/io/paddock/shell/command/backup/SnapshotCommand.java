@@ -65,7 +65,7 @@ public final class SnapshotCommand implements ShellCommand {
             throw call.usage(needsFolder ? "to-zookeeper needs a folder" : "Only to-zookeeper takes a folder");
         }
         if (call.argumentsFrom(1).contains("")) {
-            throw call.usage("The name of a file or directory is empty");
+            throw call.usage("The name of a file or directory is empty; write . for the current directory");
         }
         try {
             switch (call.argument(0)) {

@@ -4,6 +4,7 @@ import io.paddock.shell.command.CommandHost;
 import io.paddock.shell.command.HealthReport;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.line.ParsedWords;
@@ -109,7 +110,8 @@ public final class CommandRunner {
         }
     }
 
-    private static boolean isWriting(String name) {
+    /** Returns whether the purpose of the command with this name is to write. */
+    public static boolean isWriting(String name) {
         return WRITING.contains(name.toLowerCase(Locale.ROOT));
     }
 
@@ -197,10 +199,10 @@ public final class CommandRunner {
                 host.output().line(syntax.help());
                 return;
             }
-            if (isWriting(name)) {
-                syntax.refuseRepeats(rest);
-            }
             Invocation call = new Invocation(host, syntax, parsed);
+            if (isWriting(name)) {
+                Slips.checkRepeats(call, syntax.repeatedOptions(rest));
+            }
             MisplacedOption.check(call, rest);
             if (PLANNING.contains(call.name()) && !call.has("--dry-run")) {
                 host.session().writes().requireWritable();

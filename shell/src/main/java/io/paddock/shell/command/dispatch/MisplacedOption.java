@@ -2,7 +2,6 @@ package io.paddock.shell.command.dispatch;
 
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.Slips;
-import io.paddock.shell.outcome.ShellFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -21,7 +20,7 @@ final class MisplacedOption {
 
     private MisplacedOption() {}
 
-    /** Fails, asks or warns if the word after {@code -s} seems to name servers. zkCli accepts all of these lines. */
+    /** Asks or warns if the word after {@code -s} seems to name servers. zkCli accepts all of these lines. */
     static void check(Invocation call, List<String> words) {
         Optional<String> next = afterFlag(words).filter(word -> call.has("-s"));
         boolean isAddress = next.filter(ADDRESS.asMatchPredicate()).isPresent();
@@ -34,7 +33,7 @@ final class MisplacedOption {
                         && !WATCH_WORD.matcher(call.argument(1)).matches();
                 if (isExtra
                         || (isAddress && call.count() > 1 && call.argument(1).startsWith("/"))) {
-                    throw ShellFailure.usage(doubt);
+                    Slips.askOrWarn(call, doubt, "Read from " + call.session().servers() + "?");
                 }
             }
             case "set" -> {

@@ -54,9 +54,14 @@ public final class ReconfigCommand implements ShellCommand {
         if (call.has("-file") && call.has("-members")) {
             throw call.usage("Can't use -file and -members together (conflicting non-incremental modes)");
         }
-        for (String option : List.of("-file", "-members", "-add", "-remove")) {
+        for (String option : List.of("-add", "-remove")) {
             if (call.value(option).filter(String::isBlank).isPresent()) {
-                throw call.usage(option + " is empty");
+                Slips.askOrWarn(call, option + " is empty", "Continue?");
+            }
+        }
+        for (String option : List.of("-file", "-members")) {
+            if (call.value(option).filter(String::isBlank).isPresent()) {
+                throw call.usage(option + " is empty; name the new membership");
             }
         }
         Optional<String> members =

@@ -1,6 +1,7 @@
 package io.paddock.shell.command.znode;
 
 import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.Slips;
 
 /** A version after the other arguments, as in older shells: {@code delete /x 3}. */
 final class DeprecatedVersionWord {
@@ -11,7 +12,7 @@ final class DeprecatedVersionWord {
      * about the word and then ignores it. Here it counts, because the user expects that.
      */
     static int version(Invocation call, int index, String oldForm, String newForm) {
-        refuseSecond(call, index);
+        checkSecond(call, index);
         if (call.count() <= index || call.has("-v")) {
             return call.version("-v");
         }
@@ -20,9 +21,9 @@ final class DeprecatedVersionWord {
     }
 
     /** With {@code -v}, a further word is probably the rest of a path or a value that lacks its quotes. */
-    static void refuseSecond(Invocation call, int index) {
+    static void checkSecond(Invocation call, int index) {
         if (call.count() > index && call.has("-v") && call.intArgument(index, "version") != call.version("-v")) {
-            throw call.usage("The version is given twice, with different values");
+            Slips.askOrWarn(call, "The version is given twice, with different values", "Continue?");
         }
     }
 }

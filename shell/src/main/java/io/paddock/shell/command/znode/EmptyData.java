@@ -11,8 +11,8 @@ final class EmptyData {
     private EmptyData() {}
 
     /**
-     * Returns the data of an argument for an existing znode. A script may erase data only with {@code set PATH ''},
-     * which zkCli accepts too.
+     * Returns the data of an argument for an existing znode. A script gets a warning if that erases data, except for
+     * {@code set PATH ''}.
      */
     static byte[] readReplacement(Invocation call, String path) throws KeeperException, InterruptedException {
         byte[] data = DataArgument.read(call, 1);
@@ -21,11 +21,8 @@ final class EmptyData {
             return data;
         }
         erased(call, path)
-                .ifPresent(old -> Slips.askOrFail(
-                        call,
-                        "The new data is empty, and would erase " + old + " in " + path,
-                        "Continue?",
-                        "to erase the data, use set PATH ''"));
+                .ifPresent(old -> Slips.askOrWarn(
+                        call, "The new data is empty, which erases " + old + " in " + path, "Continue?"));
         return data;
     }
 

@@ -7,6 +7,7 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
+import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.ServerExtension;
@@ -66,7 +67,9 @@ public final class RemoveCommand implements ShellCommand {
             }
         }
         if (!missing.isEmpty() && !call.has("-f")) {
-            throw KeeperException.create(KeeperException.Code.NONODE, missing.get(0));
+            ShellFailure failure =
+                    KeeperFailures.of(KeeperException.create(KeeperException.Code.NONODE, missing.get(0)));
+            throw failure.withMessage(failure.getMessage() + "; nothing was deleted, and -f skips missing znodes");
         }
         if (!missing.isEmpty() && !present.isEmpty()) {
             Slips.askIfAttended(
@@ -84,7 +87,7 @@ public final class RemoveCommand implements ShellCommand {
                 end = END_OF_COMMAND.matcher(typed).matches() && !exists(call, typed) ? typed : "";
             } else if (exists(call, typed)) {
                 throw ShellFailure.usage("'" + end + "' does not end a command, so rm would also delete " + typed
-                        + "; put a comment or another command on its own line");
+                        + "; put a comment or another command on its own line, and give such a path its own rm");
             }
         }
     }

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 
@@ -66,12 +67,14 @@ public final class SetAclCommand implements ShellCommand {
                                 && entry.getId().getId().isEmpty())
                         || (entry.getId().getScheme().equals("digest")
                                 && entry.getId().getId().startsWith(":")));
-        if (isEveryEntryVoid) {
+        if (acl.equals(List.of(new ACL(0, ZooDefs.Ids.ANYONE_ID_UNSAFE)))) {
+            Slips.askOrWarn(call, "This ACL closes " + path + " to everybody", "Continue?");
+        } else if (isEveryEntryVoid) {
             Slips.askOrFail(
                     call,
                     "This ACL lacks a user or permissions, so it closes " + path + " to everybody",
                     "Continue?",
-                    "nothing was changed");
+                    "nothing was changed; to close it on purpose, write world:anyone:");
         }
     }
 

@@ -3,6 +3,7 @@ package io.paddock.shell.command.znode;
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.KeeperFailures;
@@ -58,7 +59,7 @@ public final class TxnCommand implements ShellCommand {
             default -> throw call.usage("Expected create, set, delete or check, not '" + words.get(0) + "'");
         };
         Invocation inner = new Invocation(call.host(), syntax, syntax.parse(words.subList(1, words.size())));
-        syntax.refuseRepeats(words.subList(1, words.size()));
+        Slips.checkRepeats(inner, syntax.repeatedOptions(words.subList(1, words.size())));
         return switch (name) {
             case "create" -> CreateCommand.op(inner);
             case "set" -> {
@@ -71,7 +72,7 @@ public final class TxnCommand implements ShellCommand {
     }
 
     private static int versionOf(Invocation call, int index) {
-        DeprecatedVersionWord.refuseSecond(call, index);
+        DeprecatedVersionWord.checkSecond(call, index);
         return call.count() > index ? call.intArgument(index, "version") : call.version("-v");
     }
 
