@@ -41,19 +41,24 @@ class RefusedCommandTest {
 
     /** The shared server gives tests only chroots. */
     @Test
-    void aPruneWithoutARootOrAChrootDeletesNothing() {
+    void aPruneWithoutARootDeletesOnlyTheSourcesOwnZnodes() {
         ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", server));
         String apply = "apply - --yes --no-backup";
         shell.run("--connect-timeout", "60000", "create", "/kafka");
-        assertThat(shell.runWithInput("a: {b: 1}", "-c", apply)).isEqualTo(ExitStatus.DONE);
+        assertThat(shell.runWithInput("{a: {b: 1}, c: 1}", "-c", apply)).isEqualTo(ExitStatus.DONE);
 
-        for (String options : List.of(" --prune", " --prune --adopt", " --prune --protect /kafka")) {
+        for (String options : List.of(" --prune", " --prune --adopt")) {
             assertThat(shell.runWithInput("a: 1", "-c", apply + options))
                     .as(options)
                     .isEqualTo(ExitStatus.REFUSED);
         }
+        assertThat(shell.transcript().text())
+                .contains("--root is missing: --prune would remove 1 znodes such as /kafka");
+        assertThat(shell.run("-c", "stat /kafka; stat /a/b; stat /c")).isEqualTo(ExitStatus.DONE);
 
-        assertThat(shell.transcript().text()).contains("--root is missing: --prune would remove 2 znodes");
-        assertThat(shell.run("-c", "stat /kafka; stat /a/b")).isEqualTo(ExitStatus.DONE);
+        assertThat(shell.runWithInput("a: 1", "-c", apply + " --prune --protect /kafka"))
+                .isEqualTo(ExitStatus.DONE);
+        assertThat(shell.run("-c", "ls /; ls /a")).isEqualTo(ExitStatus.DONE);
+        assertThat(shell.transcript().text()).endsWith("[.provisioned, a, kafka, zookeeper]\n[]\n");
     }
 }

@@ -140,10 +140,9 @@ public final class ProvisionOptions {
         if (!scope.root().equals("/") || typed.equals(Optional.of("/"))) {
             return scope;
         }
-        if (!call.session().chroot().isEmpty()) {
-            return scope.withRootChoice(Scope.RootChoice.CHROOT);
+        if (call.session().chroot().isEmpty()) {
+            call.output().remark("Warning: the source goes to /, because --root names no subtree");
         }
-        call.output().remark("Warning: the source goes to /, because --root names no subtree");
         return scope.withRootChoice(Scope.RootChoice.DEFAULT);
     }
 

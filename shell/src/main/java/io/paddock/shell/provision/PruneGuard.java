@@ -81,14 +81,11 @@ final class PruneGuard {
 
     /** Fails unless the source may delete all these znodes, of which there is at least one. */
     void check(List<String> extra, DesiredTree desired) {
-        if (scope.rootChoice() == Scope.RootChoice.DEFAULT) {
-            throw withoutRoot(extra);
-        }
         List<String> foreign = foreign(extra, desired);
         if (foreign.isEmpty()) {
             return;
         }
-        if (scope.rootChoice() == Scope.RootChoice.CHROOT) {
+        if (!isNamed(scope)) {
             throw withoutRoot(foreign);
         }
         if (!hasMarker) {
@@ -101,8 +98,7 @@ final class PruneGuard {
 
     /** Returns whether {@link #check} would pass. */
     boolean mayPrune(List<String> extra, DesiredTree desired) {
-        return scope.rootChoice() != Scope.RootChoice.DEFAULT
-                && foreign(extra, desired).isEmpty();
+        return foreign(extra, desired).isEmpty();
     }
 
     private List<String> foreign(List<String> extra, DesiredTree desired) {

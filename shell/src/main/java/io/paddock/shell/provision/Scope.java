@@ -41,9 +41,7 @@ public record Scope(
     public enum RootChoice {
         /** The command names it. */
         NAMED,
-        /** The command names none, so it is the chroot of the session. */
-        CHROOT,
-        /** The command names none, so it is the top of the ensemble's tree. */
+        /** The command names none, so it is the top of the tree that the session sees. */
         DEFAULT
     }
 
