@@ -5,6 +5,7 @@
 #   PADDOCK_FILE_JAVA      the JAVA of these files
 #   PADDOCK_FILE_HAS_HOME  whether one of these files sets JAVA_HOME
 #   PADDOCK_FILE_FAULT     why one of them could not be run
+#   PADDOCK_FILE_SKIPPED   why /etc/default/zookeeper could not be read
 #   PADDOCK_IGNORED_JAVA   the JAVA_HOME of these files, if it is too old and another Java replaces it
 # shellcheck shell=bash
 
@@ -30,8 +31,9 @@ is_environment_file() {
   else
     return 0
   fi
-  # shellcheck disable=SC2034 # check_environment reports it.
-  PADDOCK_FILE_FAULT="$1 $reason."
+  # systemd reads that file as root, and passes its variables on, so it is often closed to the server's user.
+  # shellcheck disable=SC2034 # check_environment reports these.
+  if [[ $1 == */default/zookeeper && ! -r $1 ]]; then PADDOCK_FILE_SKIPPED="$1 $reason."; else PADDOCK_FILE_FAULT="$1 $reason."; fi
   return 1
 }
 

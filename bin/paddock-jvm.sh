@@ -7,8 +7,11 @@ export LANGUAGE=C
 
 # Fails if an environment file could not run.
 check_environment() {
+  if [ -n "${PADDOCK_FILE_SKIPPED:-}" ]; then
+    printf 'Warning: %s Its variables count only if a service manager passes them on.\n' "$PADDOCK_FILE_SKIPPED" >&2
+  fi
   if [ -n "${PADDOCK_FILE_FAULT:-}" ]; then
-    printf '%s Paddock does not start without this file, which may restrict access.\n' "$PADDOCK_FILE_FAULT" >&2
+    printf '%s Paddock does not start without this file, which may restrict access: correct it, or remove it.\n' "$PADDOCK_FILE_FAULT" >&2
     exit 2
   fi
 }

@@ -35,8 +35,19 @@ record ImageVariablesReview(Environment environment, Host host, ConfigLookup con
      */
     Set<String> run(List<String> names, Path dataDir) throws ConfigException {
         ImageVariables variables = new ImageVariables(environment);
-        variables.readSecretFiles(host);
         Set<String> lost = new TreeSet<>(variables.withEffect(names));
+        // A client may have these, and a name or a password turns no restriction on.
+        for (String name : environment.names("ZOO(KEEPER)?_\\w*_(USER|PASSWORD)S?_FILE")) {
+            if (environment.textOf(environment.get(name)).isEmpty()) {
+                environment.set(name, "");
+                lost.add(name);
+            }
+        }
+        try {
+            variables.readSecretFiles(host);
+        } catch (ConfigException unreadable) {
+            throw new ConfigException(unreadable.getMessage() + LaunchReview.IGNORE, unreadable);
+        }
         List<ContainerSettings.Line> lines = ContainerSettings.ofVariables(environment, variables);
         ConfigLookup wanted =
                 lookup(lines.stream().map(ContainerSettings.Line::text).collect(Collectors.joining("\n")), host);

@@ -2,6 +2,7 @@ package io.paddock.server.launch;
 
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
+import io.paddock.server.config.SettingDefinition;
 import io.paddock.server.config.SettingTable;
 import io.paddock.server.process.JavaCommand;
 import io.paddock.server.process.Launcher;
@@ -62,7 +63,7 @@ final class LaunchReview {
     }
 
     /**
-     * Returns the system properties from which the server names what has no effect.
+     * Returns the system properties from which the server names what has no effect, and the restrictions to keep.
      *
      * @throws ConfigException if a variable without effect restricts access or locates data
      */
@@ -89,10 +90,9 @@ final class LaunchReview {
                 ineffective.addAll(new ImageVariablesReview(environment.copy(), host, config).run(others, dataDir()));
             }
         }
-        reviewReplacedOptions();
+        List<String> reports = reviewReplacedOptions();
         requireData();
         findLogConfigurations();
-        List<String> reports = new ArrayList<>();
         addReport(reports, "needless", needless);
         addReport(reports, "ineffective", ineffective);
         return reports;
@@ -137,19 +137,33 @@ final class LaunchReview {
         return !lost.isEmpty();
     }
 
-    private void reviewReplacedOptions() throws ConfigException {
+    /** Returns the restrictions that {@code /etc/default/zookeeper} has dropped from a variable, which stay in force. */
+    private List<String> reviewReplacedOptions() throws ConfigException {
+        List<String> kept = new ArrayList<>();
         List<String> lost = lostOptions(Environment.FROM_SCRIPT + "REPLACED");
         for (Map.Entry<String, String> property :
                 JavaCommand.of(lost).properties().entrySet()) {
-            if (restrictsOrLocates(property.getKey(), property.getValue())) {
-                throw new ConfigException("/etc/default/zookeeper replaces a variable with -D" + property.getKey()
+            String name = property.getKey();
+            boolean isSet = environment.systemProperties().containsKey(name);
+            if (!restrictsOrLocates(name, property.getValue())) {
+                if (!isSet) {
+                    ineffective.add("-D" + name);
+                }
+            } else if (isSet || locatesData(name)) {
+                throw new ConfigException("/etc/default/zookeeper replaces a variable with -D" + name
                         + ", which would have no effect: add that option there, or remove the assignment from that"
                         + " file.");
-            }
-            if (!environment.systemProperties().containsKey(property.getKey())) {
-                ineffective.add("-D" + property.getKey());
+            } else {
+                kept.add("-D" + name + "=" + property.getValue());
             }
         }
+        return kept;
+    }
+
+    private static boolean locatesData(String property) {
+        return SettingTable.find(property.replaceFirst("^zookeeper\\.", ""))
+                .filter(SettingDefinition::locatesData)
+                .isPresent();
     }
 
     private List<String> lostOptions(String... variables) {

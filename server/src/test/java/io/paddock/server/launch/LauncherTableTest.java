@@ -86,6 +86,7 @@ final class LauncherTableTest {
             value = {
                 "ZOO_ENABLE_AUTH=yes | ZOO_ENABLE_AUTH works only in the image",
                 "ZOO_ENABLE_AUTH_FILE=/secret | ZOO_ENABLE_AUTH works only in the image",
+                "ZOO_ENABLE_AUTH_FILE=/absent | ZOO_ENABLE_AUTH_FILE is /absent, but",
                 "ZOO_CFG_EXTRA=enforce.auth.enabled=true | ZOO_CFG_EXTRA works only in the image",
                 "ZOO_CFG_DigestAuthenticationProvider_enabled=false | ZOO_CFG_DigestAuthenticationProvider_enabled works",
                 "ZOO_TLS_CLIENT_ENABLE=yes | ZOO_TLS_CLIENT_ENABLE works only in the image",
@@ -94,6 +95,7 @@ final class LauncherTableTest {
                 "ZOOKEEPER_SERVERS=a:2888:3888;b:2888:3888 | ZOOKEEPER_SERVERS works only in the image",
                 "ZOO_DATA_DIR=/data | ZOO_DATA_DIR works only in the image",
                 "ZOO_DATA_LOG_DIR=/log /log/version-2/log.1 /var/lib/paddock/checkpoints/1 | ZOO_DATA_LOG_DIR works only",
+                "PADDOCK_LAUNCH_REPLACED=-Dzookeeper.dataLogDir=/log | /etc/default/zookeeper replaces a variable",
                 "JVMFLAGS_FILE=/secret | JVMFLAGS_FILE works only in the image",
                 "ZOOKEEPER_CONF=/zk | ZOOKEEPER_CONF leads to /zk/zoo.cfg",
                 "ZOOCFGDIR=/zk | ZOOCFGDIR leads to /zk/zoo.cfg",
@@ -138,6 +140,7 @@ final class LauncherTableTest {
                 "ZOOKEEPER_SSL_TRUSTSTORE_LOCATION=/client.jks | ZOOKEEPER_SSL_TRUSTSTORE_LOCATION",
                 "JAVA_OPTS=-Xmx8g~" + JAAS + "/tomcat.conf~-Djavax.net.ssl.trustStore=t.jks | JAVA_OPTS",
                 "ZOO_DATA_DIR=/data /var/lib/paddock/checkpoints/1 | ZOO_DATA_DIR",
+                "ZOO_CLIENT_PASSWORD_FILE=/absent | ZOO_CLIENT_PASSWORD_FILE",
                 "JVMFLAGS=-Dlogback.configurationFile=own.xml | -Dlogback.configurationFile"
             })
     void theVariablesOfOtherProgramsOnlyCauseAWarning(String variables, String name) throws Exception {

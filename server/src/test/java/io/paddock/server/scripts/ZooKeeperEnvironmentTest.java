@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -155,16 +156,37 @@ class ZooKeeperEnvironmentTest {
         Path conf = Files.createDirectories(folder.resolve("etc/zookeeper/conf"));
         Files.createDirectories(folder.resolve("etc/default"));
         Files.move(config, conf.resolve("zoo.cfg"));
+        String jaas = "-Djava.security.auth.login.config=" + write("jaas", "Server { M required; };");
         write(
                 "etc/zookeeper/conf/environment",
-                "ZOOCFG=zoo.cfg\n" + variable + "=-Dzookeeper.sessionRequireClientSASLAuth=true");
+                "ZOOCFG=zoo.cfg\n" + variable
+                        + "='-Dzookeeper.sessionRequireClientSASLAuth=true -Dzookeeper.skipACL=yes " + jaas + "'");
         write("etc/default/zookeeper", variable + "=-Xss1m");
 
-        Installation.Outcome rejected = run("start-server.sh", conf.toString());
+        Installation.Outcome started = run("start-server.sh", conf.toString());
 
-        assertThat(rejected.text())
-                .startsWith("/etc/default/zookeeper replaces a variable with -Dzookeeper.sessionRequireClientSASLAuth");
-        assertThat(rejected.status()).isEqualTo(2);
+        assertThat(started.text()).contains("-Xss1m, ", "-Dzookeeper.sessionRequireClientSASLAuth=true", jaas);
+        assertThat(started.text()).doesNotContain("-Dzookeeper.skipACL=yes");
+        assertThat(started.status()).isZero();
+    }
+
+    /** Root keeps its user, and loses only its privilege to read every file. */
+    @Test
+    void aDefaultFileThatOnlySystemdMayReadCausesAWarning() throws Exception {
+        Path conf = Files.createDirectories(folder.resolve("etc/zookeeper/conf"));
+        Files.createDirectories(folder.resolve("etc/default"));
+        Files.move(config, conf.resolve("zoo.cfg"));
+        Path file = Files.setPosixFilePermissions(write("etc/default/zookeeper", "JAVA_OPTS=-Xss1m"), Set.of());
+        List<String> command = new ArrayList<>();
+        if (Files.isReadable(file)) {
+            command.addAll(List.of("setpriv", "--inh-caps=-all", "--bounding-set=-dac_override,-dac_read_search"));
+        }
+        command.addAll(List.of(installation.script("start-server.sh").toString(), conf.toString()));
+
+        Installation.Outcome started = installation.runProgram(Path.of("env"), command.toArray(String[]::new));
+
+        assertThat(started.status()).as(started.text()).isZero();
+        assertThat(started.text()).startsWith("Warning: " + file + " is not a file that the user ");
     }
 
     @ParameterizedTest
