@@ -32,6 +32,7 @@ link "$home/container/commands.sh" /usr/local/bin/{paddock,paddock-shell,zkServe
   /usr/local/bin/zookeeper-server-{start,stop} /opt/bitnami/scripts/zookeeper/healthcheck.sh
 # Health checks of the official image call bin/zkServer.sh in the working directory.
 link /usr/local/bin "$home/container/bin" /opt/bitnami/zookeeper/bin
+link "$home/container/trust-in-java.sh" /etc/ca-certificates/update.d/paddock
 link "$home/notices" /usr/share/doc/paddock/notices
 for name in java jcmd jfr jmap jps jstack jstat keytool; do link "$home/runtime/bin/$name" "/usr/bin/$name"; done
 
