@@ -55,7 +55,7 @@ reviewed_command() {
 
 # Like server_command, for a caller that has evaluated the launcher's plan. It adds the paths of this installation.
 planned_command() {
-  local origin=inherited
+  local origin=inherited names=$PADDOCK_ROOT/conf/io.paddock.server.Main+io.paddock.server.QuorumPeerMain
   cache_options "$(server_archive)" "$(server_class_path)" "${JVM_TAKES_AOT_CACHE:-}"
   SERVER_COMMAND=("$JAVA" ${JVM_DEFAULTS[@]+"${JVM_DEFAULTS[@]}"} "${CACHE_OPTIONS[@]}")
   if [ -d "$(library_directory)" ]; then SERVER_COMMAND+=("-Djava.library.path=$(library_directory)"); fi
@@ -64,6 +64,7 @@ planned_command() {
   if [ $# -gt 1 ]; then
     SERVER_COMMAND+=("-Dpaddock.statusFile=$2/paddock.status" "-Dpaddock.logFile=$3/${PADDOCK_LOG_FILE:-paddock.log}")
     SERVER_COMMAND+=(${JVM_LABELS[@]+"${JVM_LABELS[@]}"})
+    if [[ ${MAIN_CLASS:-} == *.QuorumPeerMain && -r $names ]]; then SERVER_COMMAND+=("@$names"); fi
   fi
   SERVER_COMMAND+=(${JVM_GIVEN[@]+"${JVM_GIVEN[@]}"})
 

@@ -13,10 +13,13 @@ record ProcessName(String mainClass, List<String> labels) {
     private static final String LABEL = "-D" + Launcher.PREFIX;
     private static final String MAIN = "io.paddock.server.Main";
 
-    /** Scripts find the server by ZooKeeper's main class, or by that of earlier releases. */
+    /**
+     * Scripts find the server by ZooKeeper's main class, or by that of earlier releases. Up to 0.5.0, {@code
+     * zkServer.sh} stops only a process that has the latter between blanks.
+     */
     static ProcessName alone(Environment environment) {
         List<String> labels = installation(environment);
-        labels.add(LABEL + "replaces=org.apache.zookeeper.server.quorum.QuorumPeerMain," + MAIN);
+        labels.add(LABEL + "replaces=org.apache.zookeeper.server.quorum.QuorumPeerMain " + MAIN);
         return new ProcessName("io.paddock.server.QuorumPeerMain", labels);
     }
 
