@@ -53,6 +53,30 @@ reviewed_command() {
   planned_command "$1"
 }
 
+# Fails if the server could not start with the launcher's plan, which the caller has evaluated. A server may still run, so
+# this Java loads no Java agent, and only reserves the heap.
+#   check_start [CONFIG]
+check_start() {
+  local option agent sizes=() status=0
+  for option in ${JVM_DEFAULTS[@]+"${JVM_DEFAULTS[@]}"} ${JVM_GIVEN[@]+"${JVM_GIVEN[@]}"}; do
+    case $option in
+      -Xmx*) sizes+=("$option") ;;
+      -javaagent:*)
+        agent=${option#*:}
+        [ -r "${agent%%=*}" ] || fail "Paddock cannot start: cannot read the agent ${agent%%=*}."
+        ;;
+    esac
+  done
+  PADDOCK_NEXT_TO_ZOOKEEPER=yes reviewed_command "$PADDOCK_ROOT/conf/log4j2.properties" "$@"
+  PADDOCK_LOG_LEVEL=error "${SERVER_COMMAND[@]}" ${sizes[@]+"${sizes[@]}"} -XX:TieredStopAtLevel=1 \
+    io.paddock.server.tool.CheckMain "$@" || status=$?
+  # These options stay, and may open a port of the running server, so a failure of Java itself proves nothing.
+  if [[ $status -eq 1 && " ${SERVER_COMMAND[*]} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" =~ \ (@|-agent|-Xrun|-XX:(Flags|VMOptionsFile)=) ]]; then
+    return 0
+  fi
+  return "$status"
+}
+
 # Like server_command, for a caller that has evaluated the launcher's plan. It adds the paths of this installation.
 planned_command() {
   local origin=inherited names=$PADDOCK_ROOT/conf/io.paddock.server.Main+io.paddock.server.QuorumPeerMain

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Starts one server. Builds what is missing first.
 #   start-server.sh [--daemon | --systemd] [--pid-file=FILE] [CONFIG]
+#   start-server.sh --check [CONFIG]
 #   start-server.sh --prepare | --version
 # CONFIG is a zoo.cfg; without it, one server on 127.0.0.1:2181 with its data under ./data,
 #   and the web console on 127.0.0.1:8080 or the next free port.
@@ -8,6 +9,8 @@
 #   in dataDir/paddock.pid, its log in dataDir/paddock.log (or in PADDOCK_LOG_DIR).
 # --systemd: for a unit with Type=notify and NotifyAccess=all; runs in the foreground, and logs to its output and that file.
 # --pid-file=FILE: also writes the pid to FILE, for a service manager.
+# --check: starts no server, but fails if the configuration, its keys or the environment would prevent a start. Like a start,
+#   it creates missing directories, so run it as the server's user.
 # --prepare: starts no server, but trains the class caches of server and shell, which make starts faster. A server does so in
 #   the background if it may write to the folder of the installation.
 # PADDOCK_HEAP (1g) is the maximum heap. SERVER_JVMFLAGS are more JVM options, such as -Dzookeeper.*; they override
@@ -22,6 +25,7 @@ set -euo pipefail
 
 is_daemon=
 is_service=
+is_check=
 is_preparation=
 is_version=
 pid_file=
@@ -30,6 +34,7 @@ for argument in "$@"; do
   case $argument in
     --daemon) is_daemon=yes ;;
     --systemd) is_service=yes ;;
+    --check) is_check=yes ;;
     --prepare) is_preparation=yes ;;
     --version) is_version=yes ;;
     --pid-file=?*) pid_file=${argument#*=} ;;
@@ -48,7 +53,7 @@ if [ -n "$is_service" ] && { [ -n "$is_daemon" ] || [ -z "${NOTIFY_SOCKET:-}" ];
 fi
 
 . "$PADDOCK_ROOT/bin/paddock-java-env.sh" "${arguments[0]:-}"
-if [ -n "$is_daemon$is_service" ]; then PADDOCK_LOG_DIR=${PADDOCK_LOG_DIR:-${ZOO_LOG_DIR:-}}; fi
+if [ -n "$is_daemon$is_service$is_check" ]; then PADDOCK_LOG_DIR=${PADDOCK_LOG_DIR:-${ZOO_LOG_DIR:-}}; fi
 check_environment
 find_java
 if [ -n "$is_version" ]; then
@@ -64,6 +69,7 @@ if [ -z "$plan" ] || [ -n "${PADDOCK_FILES_READ:-}" ]; then plan=$(launcher star
 eval "$plan"
 data_dir=${DATA_DIR:?}
 : "${MAIN_CLASS:?}"
+if [ -n "$is_check" ]; then check_start ${arguments[@]+"${arguments[@]}"}; exit; fi
 log_dir=$(cd "${PADDOCK_LOG_DIR:-$data_dir}" && pwd)
 log_file=$log_dir/${PADDOCK_LOG_FILE:-paddock.log}
 out_file=$log_dir/${PADDOCK_OUT_FILE:-paddock.out}

@@ -93,6 +93,17 @@ start_daemon() {
   printf '%s\n' "$remarks" >&2
 }
 
+# A mistake in the configuration or the environment must not turn a restart into a stop.
+check_before_restart() {
+  local pid remarks
+  pid=$(recorded_server) || return 0
+  require_data_directory
+  if ! remarks=$(export_environment && "$PADDOCK_ROOT/bin/start-server.sh" --check "$ZOOCFG" 2>&1); then
+    echo 'Restarting zookeeper ... FAILED TO START'
+    fail "$remarks"$'\n'"Process $pid is left running. Correct that, or stop it with '$(own_name) stop'."
+  fi
+}
+
 start_in_foreground() {
   require_data_directory
   export_environment
@@ -199,7 +210,7 @@ case ${1:-} in
   start) find_files; start_daemon ;;
   start-foreground) find_files; start_in_foreground ;;
   stop) find_files; stop_daemon ;;
-  restart) find_files; stop_daemon; start_daemon ;;
+  restart) find_files; check_before_restart; stop_daemon; start_daemon ;;
   status) print_status ;;
   version) echo "Apache ZooKeeper, version $(launcher version | sed 's/, built on//')" ;;
   print-cmd) find_files; print_command ;;
