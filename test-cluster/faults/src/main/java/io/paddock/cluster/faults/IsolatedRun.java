@@ -23,12 +23,9 @@ final class IsolatedRun {
     /** Passes on the output of the process, and returns its exit status. */
     static int run(List<String> arguments, SoakOptions options, PrintStream out, PrintStream progress)
             throws IOException, InterruptedException {
-        if (options.mayUpgrade()) {
+        if (options.mayUpgrade() || options.stalls().oldServers() > 0) {
             // Maven cannot download anything in that process.
-            ReleasedBuild unused = ReleasedBuild.of(ReleasedBuild.FIRST);
-        }
-        if (options.stalls().oldServers() > 0) {
-            ReleasedBuild unused = ReleasedBuild.of(ReleasedBuild.FOURTH);
+            ReleasedBuild unused = options.release().build();
         }
         Process process = new ProcessBuilder(command(arguments)).start();
         Thread atExit = new Thread(() -> stop(process), "isolated-run-at-exit");

@@ -80,7 +80,7 @@ final class Round {
             for (List<Fault> faults : drawn.subList(options.skippedWaves(), drawn.size())) {
                 clients.abandonSessions("wave-" + waves.size());
                 disturb(faults.stream()
-                        .filter(fault -> upgrade.isEmpty() || fault.kind().suitsFirstRelease())
+                        .filter(fault -> upgrade.isEmpty() || options.release().survives(fault.kind()))
                         .toList());
                 report("watches", clients.watches().problems());
                 report("sessions", clients.watches().sessionProblems());
@@ -105,11 +105,18 @@ final class Round {
 
     /** Runs all faults of a wave, and returns when they have ended and the servers have recovered. */
     private void disturb(List<Fault> faults) throws IOException, InterruptedException {
+        boolean isExclusive = faults.stream().anyMatch(fault -> fault.kind().isExclusive());
+        if (upgrade.isPresent() && isExclusive) {
+            // Replacing a server would be a second fault. So this one meets the mix of releases after the steps.
+            upgrade.get().proceed(waves.size());
+            Recovery.awaitStarts(servers, options);
+            recoveries.add(Recovery.await(servers, options));
+        }
         long fromNanos = System.nanoTime();
         Instant began = Instant.now();
         List<FaultThread> threads = FaultThread.start(faults, servers);
         try {
-            if (upgrade.isPresent()) {
+            if (upgrade.isPresent() && !isExclusive) {
                 upgrade.get().proceed(waves.size());
             }
         } finally {

@@ -124,7 +124,7 @@ public final class Servers implements AutoCloseable {
                 servers.votes.put(server.id(), new VoteChecker(server.id(), server.log(), server.dataFolder()));
                 server.install(
                         server.id() <= options.stalls().oldServers()
-                                ? Optional.of(ReleasedBuild.of(ReleasedBuild.FOURTH))
+                                ? Optional.of(options.release().build())
                                 : build);
             }
             servers.bootstrapAndGrow();
@@ -423,13 +423,13 @@ public final class Servers implements AutoCloseable {
         boolean isServing = ensemble.server(id).words().role().isPresent();
         int status = ensemble.server(id).stop();
         // ZooKeeper and the first release exit with the status of the signal.
-        if (isServing && status != 0 && isPaddock() && !runsPreviousRelease(id)) {
+        if (isServing && status != 0 && isPaddock() && !runsFirstRelease(id)) {
             add("servers", "server " + id + " exited with status " + status + " when it was asked to stop");
         }
     }
 
-    private boolean runsPreviousRelease(int id) {
-        return setup.has(Feature.UPGRADE) && ensemble.server(id).release().isPresent();
+    private boolean runsFirstRelease(int id) {
+        return ensemble.server(id).release().map(ReleasedBuild::name).equals(Optional.of(ReleasedBuild.FIRST));
     }
 
     /** Records a problem if a server that is down does not have its last vote on disk. */

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  *
  * @param patterns the cases, which the waves of a round take in turn; empty for other tasks
  * @param allowance the factor by which an expiry may take longer than promised
- * @param runsPreviousRelease whether the servers run release 0.5.0
+ * @param runsPreviousRelease whether the servers run the earlier release
  */
 record SessionOptions(List<String> patterns, int allowance, boolean runsPreviousRelease) {
     /** The options of other tasks. */

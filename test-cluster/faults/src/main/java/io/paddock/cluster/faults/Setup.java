@@ -26,7 +26,7 @@ record Setup(int voters, int observers, int founders, Set<Feature> features) {
         LINEARIZABLE(3),
         /** The servers have a tiny heap and cache. */
         SMALL_MEMORY(3),
-        /** The servers begin with the previous release, and the first round upgrades them. */
+        /** The servers begin with an earlier release, and the first round upgrades them. */
         UPGRADE(3),
         /** A round trip between two servers takes at least 20 ms. */
         DISTANT(2);
@@ -56,7 +56,7 @@ record Setup(int voters, int observers, int founders, Set<Feature> features) {
         features.removeIf(feature -> random.nextInt(feature.rarity) > 0);
         int voters = random.nextInt(3) == 0 ? 5 : 3;
         int observers = random.nextInt(3) == 0 ? 1 : 0;
-        int founders = features.contains(Feature.UPGRADE) ? voters : 1 + random.nextInt(voters);
+        int founders = 1 + random.nextInt(voters);
         return new Setup(voters, observers, founders, features);
     }
 

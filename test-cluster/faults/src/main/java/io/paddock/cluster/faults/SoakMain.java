@@ -126,15 +126,27 @@ public final class SoakMain {
 
     private Setup drawSetup() {
         Setup drawn = Setup.draw(seed);
-        return options.mayUpgrade() ? drawn : drawn.without(Feature.UPGRADE);
+        if (!options.mayUpgrade()) {
+            return drawn.without(Feature.UPGRADE);
+        }
+        return drawn.has(Feature.UPGRADE) && options.release().isFirst()
+                ? new Setup(drawn.voters(), drawn.observers(), drawn.voters(), drawn.features())
+                : drawn;
+    }
+
+    /** Returns the seed at which a new ensemble replaces the one that starts now. */
+    private long endSeed() {
+        return options.setup()
+                .map(given -> given.has(Feature.UPGRADE) ? seed + 1 : Long.MAX_VALUE)
+                .orElse(seed + ROUNDS_OF_DRAWN_ENSEMBLE);
     }
 
     /** Runs the rounds of one ensemble. Prints the report and returns false after a violation. */
     private boolean survives(Setup first, Deadline end) throws IOException, InterruptedException, KeeperException {
         progress.println("seed " + seed + "; starting an ensemble with " + first.options());
         Optional<ReleasedBuild> build =
-                first.has(Feature.UPGRADE) ? Optional.of(ReleasedBuild.of(ReleasedBuild.FIRST)) : Optional.empty();
-        long endSeed = options.setup().isPresent() ? Long.MAX_VALUE : seed + ROUNDS_OF_DRAWN_ENSEMBLE;
+                first.has(Feature.UPGRADE) ? Optional.of(options.release().build()) : Optional.empty();
+        long endSeed = endSeed();
         try (Servers servers = Servers.start(options, first, build)) {
             Setup setup = first;
             do {

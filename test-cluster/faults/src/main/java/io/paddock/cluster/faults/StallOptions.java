@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  *
  * @param patterns the stalls, which the waves of a round take in turn; empty for other tasks
  * @param limits the tick and the longest pause
- * @param oldServers how many servers, from id 1 on, run release 0.4.0
+ * @param oldServers how many servers, from id 1 on, run the earlier release
  */
 record StallOptions(List<StallPattern> patterns, StallLimits limits, int oldServers) {
     static final int DEFAULT_TICK_MS = 2_000;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 
 /**
- * A rolling upgrade that takes all waves of a round. It replaces each server of the previous release, puts one back and
+ * A rolling upgrade that takes all waves of a round. It replaces each server of the earlier release, puts one back and
  * replaces it again, and finalises the upgrade. Owned by one thread.
  */
 final class Upgrade {
@@ -27,7 +27,7 @@ final class Upgrade {
     /** Gives a server another release; an empty one is the current build. */
     private record Step(int server, Optional<ReleasedBuild> release) {}
 
-    /** Plans the upgrade of servers that all run the previous release. */
+    /** Plans the upgrade of servers that all run the earlier release. */
     Upgrade(Servers servers, SoakOptions options, long seed) {
         this.servers = servers;
         this.options = options;
@@ -38,7 +38,7 @@ final class Upgrade {
         steps.add(new Step(order.get(0).id(), Optional.empty()));
     }
 
-    /** Does the steps of this wave, counted from 0, while its faults happen. */
+    /** Does the steps of this wave, counted from 0. */
     void proceed(int wave) throws IOException, InterruptedException {
         int waves = options.waves();
         for (Step step : steps.subList(steps.size() * wave / waves, steps.size() * (wave + 1) / waves)) {

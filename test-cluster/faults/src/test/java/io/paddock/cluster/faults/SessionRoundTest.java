@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.paddock.cluster.faults.locks.KazooLocks;
 import io.paddock.cluster.faults.machine.FaultyMachine;
+import io.paddock.cluster.faults.sessions.SessionCase;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,10 +28,23 @@ final class SessionRoundTest {
 
     @Test
     void aSessionEndsOnlyWhenItsClientIsSilentAndNoLoadOrSharedPauseReplacesTheLeader() {
+        assertNoViolation(CASES);
+    }
+
+    @Test
+    @Tag("release")
+    void allOtherCasesOfSessionsFindNoViolation() {
+        assertNoViolation(Stream.of(SessionCase.values())
+                .map(SessionCase::title)
+                .filter(title -> !CASES.contains(title))
+                .toList());
+    }
+
+    private void assertNoViolation(List<String> cases) {
         assumeTrue(FaultyMachine.isPossible(), "it needs a C compiler");
         String line = "--home ../.. --seconds 1 --seed 1 --quick-start --recovery 20 --tick-time 2000 --allowance 2"
-                + " --sessions " + String.join(",", CASES)
-                + (Boolean.getBoolean("sessions.previousRelease") ? " --previous-release" : "");
+                + " --sessions " + String.join(",", cases)
+                + (Boolean.getBoolean("sessions.previousRelease") ? " --previous-release --release 0.5.0" : "");
 
         int status = SoakMain.run(
                 List.of(line.split(" ", -1)),
@@ -39,7 +54,7 @@ final class SessionRoundTest {
         System.out.printf("%s%n%s", progress, out);
         assertThat(status).as("%s%n%s", progress, out).isZero();
         assertThat(progress.toString(StandardCharsets.UTF_8).lines().filter(each -> each.contains(" slowest expiry ")))
-                .hasSameSizeAs(CASES);
+                .hasSameSizeAs(cases);
         assumeTrue(KazooLocks.obstacle().isEmpty(), "the round ran without kazoo, which is missing");
     }
 }

@@ -39,7 +39,7 @@ final class StallRoundTest {
         assumeTrue(Namespaces.obstacle().isEmpty(), "stalls need root");
         String line = "--home ../.. --seconds 1 --servers 3 --quick-start --pace 200 --recovery 20 --tick-time 2000"
                 + " --pause-limit 6000 --seed " + Long.getLong("paddock.seed", 1) + " --waves " + STALLS.size()
-                + " --stalls " + String.join(",", STALLS) + " --old-servers "
+                + " --stalls " + String.join(",", STALLS) + " --release 0.4.0 --old-servers "
                 + Integer.getInteger("stall.oldServers", 0);
 
         int status = SoakMain.run(
