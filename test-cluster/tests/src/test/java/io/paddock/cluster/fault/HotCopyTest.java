@@ -39,9 +39,13 @@ final class HotCopyTest {
     private int written;
     private int bytesMax;
     private boolean hasMissedSegment;
+    private long checkpoint;
 
-    /** @param least the number of writes that it must have */
-    private record Copy(Path directory, int least, int most) {}
+    /**
+     * @param least the number of writes that it must have, unless its log has a gap
+     * @param checkpoint the last entry of its newest complete checkpoint, or 0
+     */
+    private record Copy(Path directory, int least, int most, long checkpoint) {}
 
     @Test
     void eachCopyOfARunningStandaloneServerStartsWithAPrefixOfItsWrites() throws Exception {
@@ -56,16 +60,18 @@ final class HotCopyTest {
                     Path target = ensemble.folder().resolve("copy-" + i);
                     int before = written;
                     hasMissedSegment = false;
+                    checkpoint = 0;
                     bytesMax = i % 3 == 0 ? 100 : 40_000;
                     copy(server.dataFolder(), target, client.zookeeper());
-                    copies.add(new Copy(target, hasMissedSegment ? 0 : before, written));
+                    copies.add(new Copy(target, hasMissedSegment ? 0 : before, written, checkpoint));
                 }
             }
+            long otherEntries = Long.parseLong(server.words().digests().get("applied_index")) - written;
             for (Copy copy : copies) {
                 server.stop();
                 server.putBack(copy.directory());
                 server.start();
-                assertStarted(server, copy);
+                assertStarted(server, copy, Math.toIntExact(copy.checkpoint() - otherEntries));
             }
             server.stop();
             server.start();
@@ -117,6 +123,11 @@ final class HotCopyTest {
                     write(client);
                     copy(file, to.resolve(file.getFileName()), client);
                 }
+                // A checkpoint does not change, and loses its name before it loses a file.
+                String name = from.getFileName().toString();
+                if (from.getParent().endsWith("checkpoints") && name.matches("\\d+_\\d+") && Files.exists(from)) {
+                    checkpoint = Math.max(checkpoint, Long.parseLong(name.substring(name.indexOf('_') + 1)));
+                }
             } else if (from.endsWith("server.lock") || from.endsWith("in_use.lock") || from.endsWith("LOCK")) {
                 // Closing a file would release the locks that the server in this process holds on it.
                 Files.createFile(to);
@@ -147,13 +158,14 @@ final class HotCopyTest {
         }
     }
 
-    private static void assertStarted(ServerProcess server, Copy copy) throws Exception {
+    private static void assertStarted(ServerProcess server, Copy copy, int inCheckpoint) throws Exception {
         createAt(server, "/later", new byte[0]);
         try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
             List<String> found = client.zookeeper().getChildren("/writes", false);
-            System.out.println(copy + " has " + found.size() + " writes");
+            System.out.println(copy + " has " + found.size() + " writes, its checkpoint at least " + inCheckpoint);
             assertThat(found)
                     .as("%s", copy)
+                    .hasSizeGreaterThanOrEqualTo(inCheckpoint)
                     .hasSizeBetween(hasGap(server) ? 0 : copy.least(), copy.most())
                     .containsExactlyInAnyOrderElementsOf(IntStream.range(0, found.size())
                             .mapToObj(String::valueOf)
