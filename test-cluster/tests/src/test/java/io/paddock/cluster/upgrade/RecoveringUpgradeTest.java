@@ -46,7 +46,7 @@ final class RecoveringUpgradeTest {
     void aRecoveryThatTheLastReleaseHasBegunContinuesAndThatReleaseRecoversFromThisOne() throws Exception {
         try (LocalEnsemble ensemble =
                 LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded())) {
-            start(ensemble, ReleasedBuild.THIRD);
+            start(ensemble, ReleasedBuild.SIXTH);
             beginRecovery(ensemble.server(3));
             ensemble.server(3).kill9();
 

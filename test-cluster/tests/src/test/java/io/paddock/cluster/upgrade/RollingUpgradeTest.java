@@ -28,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Replaces the servers of each earlier release one by one by those of this build while clients write, and checks that a
- * server can be downgraded and that no session ends. Server 2 is installed from this build's archive; the others are
- * embedded after their upgrade.
+ * server can be downgraded and that no session ends. Each upgraded server has the znodes that its release stored.
+ * After the previous release, server 2 is installed from this build's archive; all others are embedded.
  */
 final class RollingUpgradeTest {
     private static final String FORMAT = Integer.toString(EnsembleFormat.CURRENT);
@@ -46,6 +46,7 @@ final class RollingUpgradeTest {
     private static ReleasedBuild installed;
 
     private Optional<ReleasedBuild> earlier = Optional.empty();
+    private Optional<ReleasedBuild> second = EMBEDDED;
 
     /**
      * An earlier release.
@@ -91,6 +92,12 @@ final class RollingUpgradeTest {
         upgradeFrom(new Earlier(ReleasedBuild.FIFTH, 7, "the ensemble writes format", "ensemble writes format"));
     }
 
+    @Test
+    void serversOfTheSixthReleaseAreReplacedOneByOneAndOneIsRolledBack() throws Exception {
+        second = Optional.of(installed);
+        upgradeFrom(new Earlier(ReleasedBuild.SIXTH, 7, "the ensemble writes format", "ensemble writes format"));
+    }
+
     private void upgradeFrom(Earlier release) throws Exception {
         earlier = Optional.of(ReleasedBuild.of(release.commit()));
         try (LocalEnsemble ensemble =
@@ -117,14 +124,15 @@ final class RollingUpgradeTest {
     }
 
     private void replaceWhileClientsWrite(LocalEnsemble ensemble, Earlier release) throws Exception {
+        OldZnodes old = OldZnodes.createIn(ensemble);
         try (Workload workload =
                 Workload.start(ensemble.connectString(), FaultTrial.CLIENTS, SESSION_TIMEOUT_MS, PAUSE)) {
             workload.awaitRounds(ROUNDS, soon());
-            replace(ensemble.server(1), EMBEDDED, workload);
-            replace(ensemble.server(2), Optional.of(installed), workload);
-            replace(ensemble.server(3), EMBEDDED, workload);
-            replace(ensemble.server(1), earlier, workload);
-            replace(ensemble.server(1), EMBEDDED, workload);
+            replace(ensemble.server(1), EMBEDDED, workload, old);
+            replace(ensemble.server(2), second, workload, old);
+            replace(ensemble.server(3), EMBEDDED, workload, old);
+            replace(ensemble.server(1), earlier, workload, old);
+            replace(ensemble.server(1), EMBEDDED, workload, old);
 
             soon().await(
                             "every server still writes the old format",
@@ -214,12 +222,13 @@ final class RollingUpgradeTest {
         }
     }
 
-    private static void replace(ServerProcess server, Optional<ReleasedBuild> release, Workload workload)
+    private static void replace(ServerProcess server, Optional<ReleasedBuild> release, Workload workload, OldZnodes old)
             throws Exception {
         server.stop();
         server.install(release);
         server.start();
         server.awaitServing(soon());
+        old.assertUnchangedAt(server);
         workload.awaitRounds(ROUNDS, soon());
     }
 }
