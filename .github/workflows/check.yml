@@ -21,7 +21,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: ${{ contains(inputs.command, '--release') && 300 || 90 }}
     # The tests use Debian's packages. The fault tests create network namespaces and loop devices.
     container:
       image: debian:12
@@ -70,4 +70,5 @@ jobs:
           name: failure
           path: |
             **/target/surefire-reports
+            target/judge/reports
             /tmp/paddock-ensemble*/**/*.log

@@ -1,0 +1,236 @@
+#!/usr/bin/python3 -B
+"""Runs the black-box tests of an earlier release against another build.
+
+Fails unless exactly the tests in .ci/corrected-results.tsv fail.
+"""
+
+import argparse
+import os
+import re
+import resource
+import signal
+import subprocess
+import sys
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from dataclasses import dataclass, replace
+from pathlib import Path
+from xml.etree import ElementTree
+
+import black_box
+from judge_stage import ROOT, Stage, built, join, output, tool, version_of
+from report import Test, read_test
+
+PREVIOUS = "6b249e77"
+CORRECTED = ROOT / ".ci/corrected-results.tsv"
+JAVA = [tool("java"), "-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
+# The one in which earlier releases have passed their tests.
+ENVIRONMENT = {
+    "LANG": "C.UTF-8", "TZ": "UTC", "PADDOCK_TRAINING_DELAY": "never"}
+# The process groups of the classes that run.
+RUNNING: set[int] = set()
+
+
+@dataclass(frozen=True)
+class Job:
+    """A test class. The module gives it its class path."""
+
+    name: str
+    directory: str
+    module: str
+    is_timed: bool
+
+
+def find_jobs(judge: Path, pattern: str) -> list[Job]:
+    jobs = []
+    for directory in ("shell", "testing", "test-cluster/tests"):
+        classes = black_box.read(judge, directory)
+        for test in classes.chosen():
+            code = classes.code[test]
+            # This module gives them Paddock instead of ZooKeeper.
+            module = ("test-cluster/shell" if b"/shell/OnAServer;" in code
+                      else directory)
+            name = test.removeprefix("io/paddock/").replace("/", ".")
+            jobs.append(Job(name, directory, module, b"\0\5timed" in code))
+    return [job for job in jobs if re.search(pattern, job.name)]
+
+
+def require_judged_product(stage: Stage) -> None:
+    """Asks the scripts and each class path which version they run."""
+    version = version_of(stage.judged)
+    commands: list[list[str | Path]] = [
+        [stage.home / "bin" / script, "--version"]
+        for script in ("start-server.sh", "shell.sh")]
+    for module in ("shell", "test-cluster/shell", "test-cluster/tests"):
+        java = [*JAVA, "-cp", join(stage.class_path(module))]
+        commands.append([*java, "io.paddock.shell.Shell", "--version"])
+        if module != "shell":
+            commands.append([*java, "io.paddock.server.Main", "--version"])
+    for command in commands:
+        answer = output(*command)
+        if version not in answer.split():
+            sys.exit(f"Expected {version}, but {command[-2]} says: {answer}")
+    print(f"The tests of {version_of(stage.judge)} judge the scripts, shell"
+          f" and server, which report {version}.", flush=True)
+
+
+def fetch_launcher(stage: Stage) -> Path:
+    """Returns JUnit's console launcher in the judge's version."""
+    version = next(
+        jar.parent.name for jar in stage.class_path("shell")
+        if jar.name.startswith("junit-platform-commons-"))
+    name = "junit-platform-console-standalone"
+    launcher = stage.judge / f"{name}-{version}.jar"
+    if not launcher.exists():
+        subprocess.run(
+            ["mvn", "-B", "-q", "-N", "dependency:copy",
+             f"-Dartifact=org.junit.platform:{name}:{version}",
+             f"-DoutputDirectory={stage.judge}"], cwd=ROOT, check=True)
+    return launcher
+
+
+def run(job: Job, stage: Stage, launcher: Path) -> list[Test]:
+    reports = stage.home / "reports" / job.name
+    reports.mkdir(parents=True)
+    command = [
+        *JAVA, f"-Dcluster.archives={stage.home}/archives",
+        "-Djunit.jupiter.execution.timeout.default=90m",
+        "-cp", join([*stage.class_path(job.module), launcher]),
+        "org.junit.platform.console.ConsoleLauncher", "execute",
+        "--disable-ansi-colors", "--include-engine=junit-jupiter",
+        f"--reports-dir={reports}", f"--select-class=io.paddock.{job.name}"]
+    began = time.monotonic()
+    with open(reports / "output.log", "w") as log, subprocess.Popen(
+            command, cwd=stage.home / job.directory, start_new_session=True,
+            env=os.environ | ENVIRONMENT, stdin=subprocess.DEVNULL,
+            stdout=log, stderr=log) as process:
+        RUNNING.add(process.pid)
+        process.wait()
+        end(process.pid)
+    tests = read_report(job.name, reports / "TEST-junit-jupiter.xml")
+    print(f"{job.name}: {count(tests)} in {time.monotonic() - began:.0f} s",
+          flush=True)
+    return tests
+
+
+def end(group: int) -> None:
+    """Kills the JVM of a class, and all servers that it has left."""
+    with suppress(ProcessLookupError):
+        os.killpg(group, signal.SIGKILL)
+    RUNNING.discard(group)
+
+
+def run_all(jobs: list[Job], stage: Stage, parallel: int) -> list[Test]:
+    """Timed classes run alone."""
+    launcher = fetch_launcher(stage)
+    tests = []
+    for is_timed, threads in ((False, parallel), (True, 1)):
+        pool = ThreadPoolExecutor(threads)
+        try:
+            for found in pool.map(
+                    lambda job: run(job, stage, launcher),
+                    [job for job in jobs if job.is_timed == is_timed]):
+                tests += found
+        finally:
+            pool.shutdown(wait=False, cancel_futures=True)
+            for group in list(RUNNING):
+                end(group)
+    return tests
+
+
+def read_report(name: str, file: Path) -> list[Test]:
+    """A test is called CLASS.METHOD, with [N] for one of its cases."""
+    cases = ElementTree.parse(file).iter("testcase") if file.exists() else ()
+    tests = [
+        replace(test, name=re.sub(r"^io\.paddock\.|\(.*\)", "", test.name))
+        for test in map(read_test, cases)]
+    return tests or [Test(name, "failed", "none of its tests ran")]
+
+
+def count(tests: list[Test]) -> str:
+    outcomes = Counter(test.outcome for test in tests)
+    return ", ".join(f"{number} {outcome}"
+                     for outcome, number in sorted(outcomes.items()))
+
+
+def read_corrected(text: str, commit: str) -> set[str]:
+    """Returns the tests of this judge that must fail."""
+    rows = [line.split("\t") for line in text.splitlines()
+            if line and not line.startswith("#")]
+    for row in rows:
+        if len(row) != 3 or not all(row):
+            sys.exit(f"Expected a commit, a test and a wrong result: {row}")
+    return {test for judge, test, _ in rows if commit.startswith(judge)}
+
+
+def problems(tests: list[Test], corrected: set[str]) -> list[str]:
+    failed = {test.name for test in tests if test.outcome == "failed"}
+    found = [f"FAILED {test.name}: {test.reason}" for test in tests
+             if test.name in failed - corrected]
+    found += [f"LISTED, BUT DID NOT FAIL {name}"
+              for name in sorted(corrected - failed)]
+    if not any(test.outcome == "passed" for test in tests):
+        found.append("NO TEST PASSED")
+    return found
+
+
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(
+        prog="bin/check --judge", description=__doc__)
+    add = parser.add_argument
+    add("--by", default=PREVIOUS, metavar="COMMIT",
+        help="the release whose tests run (%(default)s)")
+    add("--build", metavar="COMMIT|DIRECTORY",
+        help="a commit, or a checkout with built packages (this checkout,"
+        " after a build)")
+    add("--only", default="", metavar="REGEX",
+        help="only the classes whose names contain this")
+    add("--jobs", type=int, default=2, metavar="N",
+        help="classes that run at the same time (%(default)s)")
+    add("--list", action="store_true", help="only print the classes")
+    return parser.parse_args()
+
+
+def find_judged(name: str | None) -> Path:
+    if name is None:
+        subprocess.run(["mvn", "-B", "-q", "-DskipTests", "package",
+                        "-Dapplications.skip=true"], cwd=ROOT, check=True)
+        return ROOT
+    return Path(name).resolve() if Path(name).is_dir() else built(name)
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    began = time.monotonic()
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    for variable in [name for name in os.environ if name.startswith("LC_")]:
+        del os.environ[variable]
+    judge = built(arguments.by)
+    jobs = find_jobs(judge, arguments.only)
+    if arguments.list:
+        print(*(job.name for job in jobs), sep="\n")
+        return 0
+    corrected = read_corrected(CORRECTED.read_text(), judge.name)
+    if arguments.only:
+        corrected = {test for test in corrected if any(
+            test.startswith((job.name + ".", job.name + "$")) for job in jobs)}
+    stage = Stage(ROOT / "target/judge", judge, find_judged(arguments.build))
+    stage.create()
+    require_judged_product(stage)
+    tests = run_all(jobs, stage, arguments.jobs)
+    found = problems(tests, corrected)
+    skipped = [f"SKIPPED {test.name}: {test.reason}" for test in tests
+               if test.outcome == "skipped"]
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    print(*skipped, *found, sep="\n")
+    print(f"{len(jobs)} classes: {count(tests) or 'no tests'};"
+          f" {len(corrected)} must fail. {time.monotonic() - began:.0f} s,"
+          f" {usage.ru_utime + usage.ru_stime:.0f} s of CPU time."
+          f" The reports are in {stage.home}/reports.")
+    return int(bool(found or (skipped and os.environ.get("CI") == "true")))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
