@@ -134,7 +134,7 @@ final class CuratorRecipes implements Closeable {
         try {
             while (true) {
                 String before = mark.get();
-                if (RecipeSet.succeeds(mutex::acquire)) {
+                if (acquires(mutex)) {
                     heldAt.set(before);
                     // Curator goes on deleting the znode in the background if this fails.
                     RecipeSet.succeeds(mutex::release);
@@ -144,6 +144,15 @@ final class CuratorRecipes implements Closeable {
         } catch (InterruptedException | IllegalStateException closed) {
             // The recipe or its client has ended. An earlier end shows as a lock that does not recover.
             heldAt.set("");
+        }
+    }
+
+    private static boolean acquires(InterProcessMutex mutex) throws InterruptedException {
+        try {
+            return RecipeSet.succeeds(mutex::acquire);
+        } catch (NullPointerException noPath) {
+            // Curator 5.9.0 fails like this if the retry of its create loses the connection too.
+            return false;
         }
     }
 
