@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -185,14 +186,14 @@ class ProvisioningSlipsTest {
     /** Both sources have the same name. */
     private String source(String owner) throws IOException {
         Path file = Files.createDirectories(directory.resolve(owner)).resolve("config.yaml");
-        return Files.writeString(file, """
+        return Files.writeString(file, String.format(Locale.ROOT, """
                     db:
                       $subtreeAcl: "auth::cdrwa"
                       password: {$secret: "env:PW"}
                       url: "postgres://app:${PW}@db"
                       empty: null
                     key%d: %s
-                    """.formatted(random.nextInt(3), owner + random.nextInt(3)))
+                    """, random.nextInt(3), owner + random.nextInt(3)))
                 .toString();
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -32,8 +33,12 @@ class FormatsPageTest {
         assertThat(page).contains(HEAD);
         int begin = page.indexOf(HEAD) + HEAD.length();
         String rows = Arrays.stream(FormatFeature.values())
-                .map(feature -> "| %d | %s | %s |"
-                        .formatted(feature.since(), RELEASES.get(feature.since()), feature.description()))
+                .map(feature -> String.format(
+                        Locale.ROOT,
+                        "| %d | %s | %s |",
+                        feature.since(),
+                        RELEASES.get(feature.since()),
+                        feature.description()))
                 .collect(Collectors.joining("\n"));
         String expected = page.substring(0, begin) + rows + page.substring(page.indexOf("\n\n", begin));
         if (Boolean.getBoolean("golden.rewrite")) {

@@ -191,6 +191,7 @@ class ScriptTest {
 
     private static String textOf(ZnodeStat stat) {
         return String.format(
+                Locale.ROOT,
                 " c=%x m=%x p=%x ctime=%d mtime=%d version=%d cversion=%d aversion=%d owner=%x length=%d children=%d",
                 stat.czxid(),
                 stat.mzxid(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -76,7 +77,7 @@ class KeyOrderTest {
     private static String hex(byte[] key) {
         StringBuilder text = new StringBuilder();
         for (byte b : key) {
-            text.append(String.format("%02x", b & 0xFF));
+            text.append(String.format(Locale.ROOT, "%02x", b & 0xFF));
         }
         return text.toString();
     }

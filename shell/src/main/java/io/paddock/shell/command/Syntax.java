@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -337,7 +338,7 @@ public final class Syntax {
     public record Example(String line, String meaning) {
         /** The meaning gets a line of its own if the example is long. */
         private List<String> helpLines() {
-            String row = String.format("  %-" + EXAMPLE_WIDTH + "s %s", line, meaning);
+            String row = String.format(Locale.ROOT, "  %-" + EXAMPLE_WIDTH + "s %s", line, meaning);
             return line.length() <= EXAMPLE_WIDTH && row.length() <= HELP_WIDTH
                     ? List.of(row)
                     : List.of("  " + line, "      " + meaning);

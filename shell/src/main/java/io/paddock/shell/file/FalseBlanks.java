@@ -34,7 +34,8 @@ public final class FalseBlanks {
 
     /** Returns the number and the name of a character, and what to do about it. */
     public static String advice(int c) {
-        String name = String.format("U+%04X (%s)", c, Character.getName(c).toLowerCase(Locale.ROOT));
+        String name = String.format(
+                Locale.ROOT, "U+%04X (%s)", c, Character.getName(c).toLowerCase(Locale.ROOT));
         return isControl(c)
                 ? name + ", a control character, probably from copied text; remove it"
                 : name + ", which only looks like a space; type an ordinary space";

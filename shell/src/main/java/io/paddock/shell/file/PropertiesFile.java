@@ -4,6 +4,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.textfile.InvalidTextException;
 import io.paddock.textfile.PropertyLines;
 import java.util.List;
+import java.util.Locale;
 
 /** Reads a Java properties file. Refuses keys and values that begin or end with a character that only looks like a blank. */
 public final class PropertiesFile {
@@ -41,7 +42,7 @@ public final class PropertiesFile {
     private static void refuseFalseBlank(String where, String what, String part) {
         FalseBlanks.atEdgeOf(part).ifPresent(c -> {
             throw ShellFailure.usage(where + ": " + what + " begins or ends with " + FalseBlanks.advice(c)
-                    + String.format(", or write \\u%04x if it belongs there", c));
+                    + String.format(Locale.ROOT, ", or write \\u%04x if it belongs there", c));
         });
     }
 }

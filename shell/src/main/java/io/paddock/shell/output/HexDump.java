@@ -1,5 +1,7 @@
 package io.paddock.shell.output;
 
+import java.util.Locale;
+
 /**
  * Formats bytes as the table of {@code get -x}: sixteen per row, in hexadecimal on the left and as text on the right.
  */
@@ -31,10 +33,10 @@ public final class HexDump {
         StringBuilder hex = new StringBuilder();
         StringBuilder text = new StringBuilder();
         for (int at = from; at < Math.min(from + ROW_BYTES, bytes.length); at++) {
-            hex.append(String.format(" %02x", bytes[at]));
+            hex.append(String.format(Locale.ROOT, " %02x", bytes[at]));
             boolean isPrintable = bytes[at] > 0x1f && bytes[at] < 0x7f;
             text.append(isPrintable ? (char) bytes[at] : '.');
         }
-        return String.format("|%08x|%-48s |%-16s|", from, hex, text);
+        return String.format(Locale.ROOT, "|%08x|%-48s |%-16s|", from, hex, text);
     }
 }

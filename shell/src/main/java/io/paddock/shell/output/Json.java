@@ -5,6 +5,7 @@ import io.paddock.json.JsonWriter;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -110,7 +111,7 @@ public final class Json {
         }
 
         private static String escape(char c) {
-            return String.format("\\u%04x", (int) c);
+            return String.format(Locale.ROOT, "\\u%04x", (int) c);
         }
     }
 }

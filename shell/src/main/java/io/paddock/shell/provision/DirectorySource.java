@@ -12,6 +12,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -68,7 +69,7 @@ final class DirectorySource {
             if (isPlain && !isSpecialFirst) {
                 escaped.append((char) bytes[at]);
             } else {
-                escaped.append(String.format("%%%02X", bytes[at]));
+                escaped.append(String.format(Locale.ROOT, "%%%02X", bytes[at]));
             }
         }
         return escaped.toString();

@@ -2,6 +2,7 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.file.FalseBlanks;
 import io.paddock.shell.tree.Content;
+import java.util.Locale;
 
 /** Writes Java properties. */
 final class PropertiesText {
@@ -52,7 +53,7 @@ final class PropertiesText {
                 case ' ' -> escaped.append(isKey || at == 0 ? "\\ " : " ");
                 default -> {
                     if (FalseBlanks.contains(c)) {
-                        escaped.append(String.format("\\u%04x", (int) c));
+                        escaped.append(String.format(Locale.ROOT, "\\u%04x", (int) c));
                     } else {
                         escaped.append(c);
                     }

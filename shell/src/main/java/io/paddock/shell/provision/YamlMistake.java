@@ -3,6 +3,7 @@ package io.paddock.shell.provision;
 import io.paddock.shell.file.FalseBlanks;
 import io.paddock.shell.outcome.ShellFailure;
 import java.util.List;
+import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,7 +44,8 @@ final class YamlMistake {
             } else if ((c < ' ' || c > '~') && !StreamReader.isPrintable(c)) {
                 throw SourceNode.failure(
                         file + ":" + line + ":" + (at - lineStart + 1),
-                        String.format("not YAML: U+%04X is a control character; give such data as $base64", c));
+                        String.format(
+                                Locale.ROOT, "not YAML: U+%04X is a control character; give such data as $base64", c));
             }
             at += Character.charCount(c);
         }

@@ -2,6 +2,7 @@ package io.paddock.server.admin.monitor;
 
 import io.paddock.server.admin.monitor.ServerStatus.DigestStatus;
 import io.paddock.server.admin.monitor.ServerStatus.RaftStatus;
+import java.util.Locale;
 
 /** The commands about the whole state: {@code hash}, and Paddock's own {@code dgst} and {@code raft}. */
 final class DigestTexts {
@@ -40,6 +41,6 @@ final class DigestTexts {
     }
 
     private static String hex(long digest) {
-        return String.format("%016x", digest);
+        return String.format(Locale.ROOT, "%016x", digest);
     }
 }

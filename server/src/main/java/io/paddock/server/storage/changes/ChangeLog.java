@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -128,7 +129,7 @@ final class ChangeLog implements Closeable {
 
     private void begin(Mark mark) throws IOException {
         // An index is at least -1.
-        Path file = folder.resolve(String.format("%016x%s", mark.index() + 1, SUFFIX));
+        Path file = folder.resolve(String.format(Locale.ROOT, "%016x%s", mark.index() + 1, SUFFIX));
         List<Segment> more = new ArrayList<>(segments);
         more.add(Segment.create(file, mark));
         segments = List.copyOf(more);

@@ -29,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,7 +154,7 @@ final class DialectTest {
     void eachWriteKeepsItsGoldenBytesAloneAndInAMulti() throws IOException {
         for (Write write : WRITES) {
             OpCode code = OpCode.of(write.code());
-            String type = "%08x 00".formatted(write.code());
+            String type = String.format(Locale.ROOT, "%08x 00", write.code());
 
             Call alone = ofClickHouse().read(code, bytes(write.request()));
             Call multi = ofClickHouse().read(OpCode.MULTI, bytes(type + "ffffffff" + write.request() + END));
@@ -182,7 +183,7 @@ final class DialectTest {
     @Test
     void eachReadKeepsItsGoldenBytesInAMultiRead() throws IOException {
         for (Read read : READS) {
-            String type = "%08x 00".formatted(read.code());
+            String type = String.format(Locale.ROOT, "%08x 00", read.code());
             String part = type + "ffffffff" + read.request();
 
             Call.Queries call = (Call.Queries) ofClickHouse().read(OpCode.MULTI_READ, bytes(part + part + END));
@@ -268,7 +269,7 @@ final class DialectTest {
         Command refused = new Command.Refused(ErrorCode.UNIMPLEMENTED);
 
         for (Write write : WRITES) {
-            String multi = "%08x 00 ffffffff".formatted(write.code()) + write.request() + END;
+            String multi = String.format(Locale.ROOT, "%08x 00 ffffffff", write.code()) + write.request() + END;
 
             assertThat(ofClickHouse().read(OpCode.of(write.code()), bytes(write.request())))
                     .isEqualTo(new Call.Write(refused));
@@ -299,7 +300,9 @@ final class DialectTest {
         for (int code = 500; code <= 507; code++) {
             assertThat(off.read(OpCode.of(code), bytes(A + "00000000")))
                     .isEqualTo(new Call.Refused(ErrorCode.UNIMPLEMENTED, true));
-            assertThat(off.read(OpCode.MULTI, bytes("%08x 00 ffffffff".formatted(code) + A + "00000000" + END)))
+            assertThat(off.read(
+                            OpCode.MULTI,
+                            bytes(String.format(Locale.ROOT, "%08x 00 ffffffff", code) + A + "00000000" + END)))
                     .isEqualTo(new Call.Write(new Command.Refused(ErrorCode.MARSHALLING_ERROR)));
         }
     }
@@ -321,7 +324,7 @@ final class DialectTest {
         Dialect dialect = dialect(isEnabled, version + AFTER_FLAGS + readOnly);
         dialect.read(OpCode.PING, bytes(""));
         String path = HexFormat.of().formatHex(firstPath.getBytes(StandardCharsets.UTF_8));
-        dialect.read(OpCode.GET_DATA, bytes("%08x %s 00".formatted(firstPath.length(), path)));
+        dialect.read(OpCode.GET_DATA, bytes(String.format(Locale.ROOT, "%08x %s 00", firstPath.length(), path)));
 
         assertThat(dialect.knowsThrottledOp()).isEqualTo(!isClickHouse);
         for (ErrorCode error : ErrorCode.values()) {

@@ -26,10 +26,10 @@ final class ClickHouseServer implements AutoCloseable {
             <yandex>
               <logger><level>warning</level><console>1</console></logger>
               <listen_host>127.0.0.1</listen_host>
-              <http_port>%d</http_port>
-              <tcp_port>%d</tcp_port>
+              <http_port>%s</http_port>
+              <tcp_port>%s</tcp_port>
               <interserver_http_host>127.0.0.1</interserver_http_host>
-              <interserver_http_port>%d</interserver_http_port>
+              <interserver_http_port>%s</interserver_http_port>
               <path>%s/</path>
               <timezone>UTC</timezone>
               <mark_cache_size>16777216</mark_cache_size>

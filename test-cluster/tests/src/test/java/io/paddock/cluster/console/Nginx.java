@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,7 +26,8 @@ final class Nginx implements AutoCloseable {
         String temporary = Stream.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
                 .map(name -> name + "_temp_path " + name + ";")
                 .collect(Collectors.joining(" "));
-        Path config = Files.writeString(folder.resolve("nginx.conf"), """
+        Path config = Files.writeString(
+                folder.resolve("nginx.conf"), String.format(Locale.ROOT, """
                 daemon off;
                 master_process off;
                 pid nginx.pid;
@@ -40,7 +42,7 @@ final class Nginx implements AutoCloseable {
                     location /zk/ { proxy_pass http://127.0.0.1:%d/; }
                   }
                 }
-                """.formatted(temporary, port, upstream));
+                """, temporary, port, upstream));
         process = new ProcessBuilder(program(), "-p", folder + "/", "-e", "stderr", "-c", config.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("log").toFile())

@@ -7,6 +7,7 @@ import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.workload.Workload;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,7 @@ final class KilledServersTest {
                 long killedNanos = System.nanoTime();
                 workload.awaitRounds(1, soon());
                 System.out.printf(
+                        Locale.ROOT,
                         "every client writes again %d ms after the leader was killed%n",
                         Duration.ofNanos(System.nanoTime() - killedNanos).toMillis());
                 workload.awaitRounds(ROUNDS, soon());

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -56,23 +57,26 @@ final class KafkaMigrationTest {
             succeed("mvn -q -B dependency:copy-dependencies -DoutputDirectory=/opt/kafka/libs && rm pom.xml");
         }
         Path config = root.resolve("kafka/config");
-        Files.writeString(config.resolve("zookeeper.properties"), """
+        Files.writeString(
+                config.resolve("zookeeper.properties"),
+                String.format(Locale.ROOT, """
                 dataDir=%s
                 clientPort=%d
                 clientPortAddress=127.0.0.1
                 maxClientCnxns=0
                 admin.enableServer=false
                 authProvider.sasl=org.apache.zookeeper.server.auth.SASLAuthenticationProvider
-                """.formatted(root.resolve("data"), clientPort));
+                """, root.resolve("data"), clientPort));
         Files.writeString(
-                config.resolve("server.properties"), """
+                config.resolve("server.properties"),
+                String.format(Locale.ROOT, """
                 broker.id=1
                 listeners=PLAINTEXT://127.0.0.1:%d
                 log.dirs=%s
                 log.cleaner.enable=false
                 zookeeper.connect=127.0.0.1:%d
                 zookeeper.set.acl=true
-                """.formatted(brokerPort, root.resolve("topics"), clientPort));
+                """, brokerPort, root.resolve("topics"), clientPort));
         Files.writeString(config.resolve("zookeeper.jaas"), "Server { " + LOGIN + "user_kafka=\"secret\"; };");
         Files.writeString(
                 config.resolve("broker.jaas"), "Client { " + LOGIN + "username=\"kafka\" password=\"secret\"; };");

@@ -10,6 +10,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -56,7 +57,7 @@ public final class JsonReport {
 
     /** Returns the text of a file with this document. */
     static String text(Map<String, Object> document) {
-        JsonWriter writer = new JsonWriter(c -> c < ' ', c -> String.format("\\u%04x", (int) c));
+        JsonWriter writer = new JsonWriter(c -> c < ' ', c -> String.format(Locale.ROOT, "\\u%04x", (int) c));
         return writer.text(document, JsonLayout.INDENTED) + "\n";
     }
 

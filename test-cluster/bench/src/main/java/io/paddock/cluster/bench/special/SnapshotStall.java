@@ -13,6 +13,7 @@ import io.paddock.cluster.bench.servers.OwnServers;
 import io.paddock.cluster.bench.servers.ServerSetup;
 import io.paddock.cluster.bench.servers.ZooKeeperServers;
 import java.io.IOException;
+import java.util.Locale;
 
 /**
  * Measures the cost of snapshots. It applies the same writes to a server without snapshots, to one with the default
@@ -110,7 +111,10 @@ final class SnapshotStall {
         facts.add("errors " + how, side, figures.value(Metric.ERRORS));
         plan.progress()
                 .printf(
+                        Locale.ROOT,
                         "%s %s: p99.9 %.0f us%n",
-                        side, how, figures.value(Metric.WRITE_P999).orElse(0));
+                        side,
+                        how,
+                        figures.value(Metric.WRITE_P999).orElse(0));
     }
 }

@@ -3,6 +3,7 @@ package io.paddock.cluster.compare.report;
 import io.paddock.json.JsonLayout;
 import io.paddock.json.JsonWriter;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /** Formats a report as JSON. */
@@ -22,7 +23,8 @@ final class JsonReport {
             fields.put("overloaded", load.isOverloaded());
             fields.put("advantages", report.advantages().stream().map(JsonReport::advantage));
         });
-        JsonWriter writer = new JsonWriter(Character::isISOControl, c -> String.format("\\u%04x", (int) c));
+        JsonWriter writer =
+                new JsonWriter(Character::isISOControl, c -> String.format(Locale.ROOT, "\\u%04x", (int) c));
         return writer.text(fields, JsonLayout.INDENTED) + "\n";
     }
 

@@ -1,5 +1,6 @@
 package io.paddock.cluster.compare.report;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Keeps a terminal or a browser from interpreting a string. */
@@ -12,7 +13,8 @@ final class PlainText {
     static String forTerminal(String text) {
         return INVISIBLE
                 .matcher(text)
-                .replaceAll(found -> String.format("\\\\u%04x", found.group().codePointAt(0)));
+                .replaceAll(found ->
+                        String.format(Locale.ROOT, "\\\\u%04x", found.group().codePointAt(0)));
     }
 
     /** Returns the content of an element, or of an attribute in double quotes. */

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.zookeeper.KeeperException;
@@ -92,8 +93,11 @@ final class ApplicationsTest {
             int records = cluster.ask(Command.VERIFY);
             assertThat(records).isGreaterThan(WRITES_IN_A_ROW);
             System.out.printf(
+                    Locale.ROOT,
                     "%s kept all %d acknowledged records; %d writes failed after its own nodes died%n",
-                    application, records, cluster.ask(Command.FAILURES));
+                    application,
+                    records,
+                    cluster.ask(Command.FAILURES));
         }
     }
 
