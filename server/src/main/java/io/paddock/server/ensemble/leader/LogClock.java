@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.leader;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.command.ClusterMetadata;
+import io.paddock.command.ClusterMetadata.RestoreOutcome;
 import io.paddock.command.FormatFeature;
 import io.paddock.command.Setback;
 import java.util.ArrayDeque;
@@ -47,9 +48,12 @@ public final class LogClock {
     @GuardedBy("this")
     private final Deque<Leap> leaps = new ArrayDeque<>();
 
-    /** When this server has last become the leader or set the time back. */
+    /** When this server has last become the leader, set the time back, or noticed a restore. */
     @GuardedBy("this")
     private long settledNanos;
+
+    @GuardedBy("this")
+    private RestoreOutcome lastRestore = new RestoreOutcome(-1, false);
 
     /** A jump of the clock to {@code toMs} that skipped {@code byMs}. */
     private record Leap(long toMs, long byMs) {}
@@ -85,6 +89,7 @@ public final class LogClock {
         baseMs = Math.max(lastMs, clock);
         baseNanos = nanos.getAsLong();
         settledNanos = baseNanos;
+        lastRestore = metadata.get().lastRestore();
         // Another leader has undone these.
         long latestMs = baseMs;
         leaps.removeIf(leap -> leap.toMs() > latestMs);
@@ -162,8 +167,13 @@ public final class LogClock {
      */
     public synchronized long ageMs(long momentMs) {
         long nowMs = nowMs();
-        long settledMs = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - settledNanos);
         ClusterMetadata known = metadata.get();
+        // A backup brings the times of another clock.
+        if (!known.lastRestore().equals(lastRestore)) {
+            lastRestore = known.lastRestore();
+            settledNanos = nanos.getAsLong();
+        }
+        long settledMs = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - settledNanos);
         if (momentMs > nowMs + Setback.IGNORED_MS && FormatFeature.TIME_SETBACK.isIn(known.format())) {
             return settledMs;
         }

@@ -22,6 +22,7 @@ class LogClockTest {
     private int format = FormatFeature.TIME_SETBACK.since() - 1;
     private boolean isConfirmed = true;
     private Setback setback = Setback.NONE;
+    private RestoreOutcome restore = new RestoreOutcome(-1, false);
     private long logMs;
     private LogClock log = newClock();
 
@@ -31,7 +32,7 @@ class LogClockTest {
                 () -> TimeUnit.MILLISECONDS.toNanos(steadyMs),
                 TICK_MS,
                 () -> isConfirmed,
-                () -> new ClusterMetadata(format, format, 1, new RestoreOutcome(-1, false), -1, false, 0, setback));
+                () -> new ClusterMetadata(format, format, 1, restore, -1, false, 0, setback));
     }
 
     /** Applies an entry, and returns its time. */
@@ -172,6 +173,20 @@ class LogClockTest {
                 assertThat(log.ageMs(written[0])).as(name).isBetween(steadyMs - correctedMs, steadyMs - written[1]);
             }
         }
+    }
+
+    @Test
+    void aZnodeFromABackupWhoseClockWasAheadIsNoOlderThanTheRestore() {
+        format++;
+        log.lead(BEGIN_MS);
+        pass(24 * HOUR_MS);
+        long restoredMs = clockMs + HOUR_MS;
+
+        restore = new RestoreOutcome(1, true);
+
+        assertThat(log.ageMs(restoredMs)).isZero();
+        pass(5_000);
+        assertThat(log.ageMs(restoredMs)).isEqualTo(5_000);
     }
 
     /** Nobody knows how long the servers were down. */
