@@ -13,7 +13,6 @@ import io.paddock.store.Position;
 import io.paddock.store.StateStore;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,10 +39,10 @@ final class Retention {
     private final PublishedState published;
     private final LogMarks marks;
 
-    /** The state at the last checkpoint, and the first one with a later transaction. */
+    /** The state at the last checkpoint. */
     private Position covered = Position.START;
 
-    private Optional<Position> uncovered = Optional.empty();
+    private final UncoveredWrites uncovered = new UncoveredWrites();
     private long releasedIndex = -1;
     private boolean isReleasing;
     private long nextCheckpointNanos = System.nanoTime();
@@ -94,20 +93,17 @@ final class Retention {
         }
         Position now = published.machine().position();
         if (uncovered.isEmpty() && now.zxid() != covered.zxid()) {
-            uncovered = Optional.of(now);
+            uncovered.add(now.timeMs());
             past.noteWrite(now.timeMs());
         }
-        if (uncovered
-                        .filter(first -> first.timeMs() <= nowMs - settings.stepMs())
-                        .isPresent()
-                && System.nanoTime() - nextCheckpointNanos >= 0) {
+        if (uncovered.haveWaited(settings.stepMs(), nowMs) && System.nanoTime() - nextCheckpointNanos >= 0) {
             nextCheckpointNanos =
                     System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.stepMs()) / CHECKPOINTS_IN_A_STEP_MAX;
             raft.endSegment();
             rewriteIfSmall(space);
             snapshots.requestNewer();
             covered = now;
-            uncovered = Optional.empty();
+            uncovered.clear();
         }
     }
 

@@ -266,7 +266,11 @@ public final class PastKeeper implements AutoCloseable {
         }
         bytes = total;
         files.deleteBefore(kept.get(first));
-        expiryMs = first + 1 < kept.size() ? kept.get(first + 1).timeMs() + settings.spanMs() : Long.MAX_VALUE;
+        // After a wrong clock, a later base can have an earlier time.
+        expiryMs = kept.subList(first + 1, kept.size()).stream()
+                .mapToLong(base -> base.timeMs() + settings.spanMs())
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     /** Returns the size of the files that were not counted under another name. */

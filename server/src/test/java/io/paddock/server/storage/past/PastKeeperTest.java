@@ -81,6 +81,19 @@ final class PastKeeperTest {
         assertThat(keeper.isCut()).isFalse();
     }
 
+    @Test
+    void aCheckpointFromAClockThatWasAheadDoesNotKeepThePast() throws IOException {
+        start(ROOMY);
+        keeper.keep(directory.resolve("checkpoint"), new Position(1, 9, 9, 1000 * HOUR_MS, 0, 0, 0));
+        purge();
+        snapshots(1);
+
+        nowMs += 24 * HOUR_MS;
+        keeper.expire();
+
+        assertThat(bases()).containsExactly(19L);
+    }
+
     @ParameterizedTest(name = "restarts: {0}")
     @ValueSource(booleans = {false, true})
     void aClockThatJumpsAheadShortensThePastOnlyWithAWarning(boolean restarts) throws IOException {
