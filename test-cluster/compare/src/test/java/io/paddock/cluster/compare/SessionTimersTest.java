@@ -30,7 +30,7 @@ final class SessionTimersTest {
     private static final int NO_NODE = -101;
 
     @Test
-    void aNewLeaderGivesEverySessionItsWholeTimeoutAgain() throws IOException, InterruptedException {
+    void aNewLeaderGivesTheSessionsOfAFailedServerTheirWholeTimeoutAgain() throws IOException, InterruptedException {
         assertThatTheTimeoutRestarts(ServerKind.PADDOCK);
     }
 
