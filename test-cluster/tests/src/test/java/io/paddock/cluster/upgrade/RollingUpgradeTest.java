@@ -141,10 +141,7 @@ final class RollingUpgradeTest {
             try (IdleSessions idle = new IdleSessions(ensemble)) {
                 finalizeUpgrade(ensemble, release);
                 idle.abandonAnother();
-                // The releases of format 7 exit by the same check as those before.
-                if (release.format() < 7) {
-                    rollBackTooLate(ensemble, release);
-                }
+                rollBackTooLate(ensemble, release);
                 deleteTree(ensemble);
                 idle.assertOnlyTheAbandonedOneExpires();
             }
