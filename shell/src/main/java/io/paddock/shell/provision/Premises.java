@@ -81,7 +81,9 @@ final class Premises {
         Set<String> paths = new TreeSet<>(saved.keySet());
         paths.addAll(now.keySet());
         paths.removeIf(path -> saved.getOrDefault(path, ABSENT).equals(now.getOrDefault(path, ABSENT))
-                || (ABSENT.equals(saved.get(path)) && !path.equals(root) && ZnodePaths.isWithin(path, root)));
+                || (ABSENT.equals(saved.get(path))
+                        && !path.equals(root)
+                        && ZnodePaths.isWithin(/* root= */ path, /* path= */ root)));
         if (!paths.isEmpty()) {
             String first = paths.stream()
                     .filter(path -> !Marker.isWithinOne(path))
