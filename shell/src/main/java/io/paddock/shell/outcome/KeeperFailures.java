@@ -20,6 +20,14 @@ public final class KeeperFailures {
                         + " create it in a session without it");
     }
 
+    /** Returns the failure with the kind and words of QuotaExceeded in place of those of SystemError. */
+    public static ShellFailure asQuota(ShellFailure failure) {
+        ShellFailure system = of(KeeperException.create(KeeperException.Code.SYSTEMERROR, "/"));
+        ShellFailure quota = of(KeeperException.create(KeeperException.Code.QUOTAEXCEEDED, "/"));
+        return failure.withKind(failure.kind().equals(system.kind()) ? quota.kind() : failure.kind())
+                .withMessage(failure.getMessage().replace(system.getMessage(), quota.getMessage()));
+    }
+
     private static ExitStatus status(KeeperException.Code code) {
         return switch (code) {
             case CONNECTIONLOSS, SESSIONEXPIRED, OPERATIONTIMEOUT, SESSIONMOVED, REQUESTTIMEOUT ->

@@ -82,6 +82,10 @@ public final class ShellFailure extends RuntimeException {
         return new ShellFailure(status, kind, originalKind, message, hint);
     }
 
+    ShellFailure withKind(String other) {
+        return new ShellFailure(status, other, originalKind, getMessage(), hint);
+    }
+
     /** Returns the same failure with a remedy for a person at a terminal. */
     public ShellFailure withHint(String remedy) {
         return new ShellFailure(status, kind, originalKind, getMessage(), remedy);

@@ -1,7 +1,7 @@
 package io.paddock.shell.command.dispatch;
 
 import io.paddock.shell.command.CommandHost;
-import io.paddock.shell.command.HealthReport;
+import io.paddock.shell.command.FullDisks;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Slips;
@@ -13,7 +13,6 @@ import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
-import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.WriteGate;
 import java.util.List;
 import java.util.Locale;
@@ -117,33 +116,11 @@ public final class CommandRunner {
 
     /** A lost connection interrupts a command as Ctrl-C does. */
     private ExitStatus reportWithWrites(ShellFailure failure) {
-        ExitStatus status = report(host.output(), explained(failure));
+        ExitStatus status = report(host.output(), FullDisks.explain(unlessWithoutRoot(failure), host.session()));
         if (status.equals(ExitStatus.NO_CONNECTION)) {
             host.session().writes().report().forEach(host.output()::advice);
         }
         return status;
-    }
-
-    private ShellFailure explained(ShellFailure failure) {
-        return failure.originalKind().equals(KeeperException.Code.QUOTAEXCEEDED.name())
-                ? withFullDisks(failure)
-                : unlessWithoutRoot(failure);
-    }
-
-    /** The protocol has no error for full disks, so Paddock sends that of a quota, and its health has the reason. */
-    private ShellFailure withFullDisks(ShellFailure failure) {
-        try (OtherSession server = host.session().openWithoutRoot()) {
-            return HealthReport.read(server).stream()
-                    .flatMap(report -> report.problems().stream())
-                    .filter(problem -> problem.kind().equals("no-space"))
-                    .findFirst()
-                    .map(problem ->
-                            failure.withMessage(failure.getMessage() + ". " + problem.text() + " " + problem.remedy()))
-                    .orElse(failure);
-        } catch (KeeperException | ShellFailure | InterruptedException unexplained) {
-            // The command has failed anyway, and its own error matters more. Ctrl-C ends only this question.
-            return failure;
-        }
     }
 
     /** If the root of the session does not exist, reports that instead of the missing znode. */

@@ -1,6 +1,7 @@
 package io.paddock.shell.command.ensemble;
 
 import io.paddock.shell.command.EnsembleServers;
+import io.paddock.shell.command.FullDisks;
 import io.paddock.shell.command.HealthReport;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.OperatorRequest;
@@ -178,7 +179,9 @@ public final class HealthCommand implements ShellCommand {
             zooKeeper.delete(path, -1);
             return new Result(server.name(), (written - begin) / NANOS_PER_MS, (read - written) / NANOS_PER_MS, "");
         } catch (KeeperException e) {
-            return new Result(server.name(), 0, 0, KeeperFailures.of(e).getMessage());
+            ShellFailure failure = KeeperFailures.of(e);
+            boolean isFull = FullDisks.behind(failure, call.session()).isPresent();
+            return new Result(server.name(), 0, 0, (isFull ? KeeperFailures.asQuota(failure) : failure).getMessage());
         } catch (ShellFailure e) {
             return new Result(server.name(), 0, 0, e.getMessage());
         }

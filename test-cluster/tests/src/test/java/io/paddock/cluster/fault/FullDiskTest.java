@@ -110,11 +110,18 @@ final class FullDiskTest {
                         reply.body(),
                         Files.readString(server.log()),
                         EmbeddedShell.outputOf(address, "create", "/b"),
+                        EmbeddedShell.outputOf(address, "create", "-c", "/b"),
                         EmbeddedShell.outputOf(address, "cp", "/a", "/b"),
                         EmbeddedShell.outputOf(address, "health", "-p"),
                         EmbeddedShell.outputOf(address, "snapshot", "restore", "--yes", backup)))
                 .allSatisfy(text -> assertThat(text).contains(reason));
         assertThat(reply.statusCode()).isEqualTo(507);
+        assertThat(EmbeddedShell.outputOf(address, "-o", "json", "create", "-e", "/b"))
+                .contains("\"QUOTAEXCEEDED\"", "Quota has exceeded : /b. ", reason);
+        assertThat(EmbeddedShell.outputOf(address, "lock", "/a", "--", "true"))
+                .contains("Quota has exceeded : /a/", reason);
+        assertThat(EmbeddedShell.outputOf(address, "-o", "json", "health"))
+                .contains("Quota has exceeded : /paddock-health-");
     }
 
     private static void assertThatOnlyGrowthIsRejected(ServerProcess server) throws Exception {
