@@ -51,7 +51,7 @@ record UnusedStandalone(DataDirectory data, RaftSettings raft, Membership.OwnDat
         return new RecordFile(data.root(), data.log(), raft.cluster(), server);
     }
 
-    /** An import has transactions outside the log, and therefore another kind of cluster ID. */
+    /** The cluster ID does not reveal an import or a migration. Their log does, because it begins after a snapshot. */
     private boolean hasOnlyRunAlone(ServerRecord record) {
         long clusterId = Math.max(record.clusterId(), own.clusterId());
         return record.condition() == ServerRecord.Condition.SOUND
