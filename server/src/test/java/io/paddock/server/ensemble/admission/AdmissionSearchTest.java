@@ -61,7 +61,7 @@ final class AdmissionSearchTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"smallLosses", "smallChanges", "smallDecisions"})
+    @MethodSource({"smallLosses", "smallChanges", "smallStandalones", "smallDecisions"})
     void thePropertiesHoldInSmallScopes(Scope scope) {
         assertThat(scope.search().get().limits()).isEqualTo(scope.limits());
     }
@@ -233,6 +233,41 @@ final class AdmissionSearchTest {
                         () -> serving("1 2", RECONFIG)
                                 .prepare("1 2 3", 3)
                                 .search(reconfig("1 2 3"), wipe().or(crash()))),
+                scope("shrinking to one", () -> three().search(reconfig("1"), wipe().or(crash()))),
+                scope(
+                        "a copy from before growth",
+                        () -> serving("1", RECONFIG)
+                                .then(backUp(), 1)
+                                .reconfig("1 2 3", 2, 3)
+                                .search(restore()),
+                        OLD_COPY_WITHOUT_WITNESS),
+                scope(
+                        "another ensemble",
+                        () -> three().withForeignLeader(4, "1 2 4")
+                                .then(configure("1 2 3 4"), 2)
+                                .search(anyLoss().at(2), partition().at(2))),
+                scope(
+                        "a foreign single server",
+                        () -> three().withForeignLeader(4, "4")
+                                .then(configure("1 2 3 4"), 2)
+                                .search(anyLoss().at(2), partition().at(2)),
+                        BELIEVED_WRONG_LINES),
+                scope(
+                        "a learner loses its record",
+                        () -> grown().then(wipe(), 1)
+                                .settle()
+                                .admit(1)
+                                .search(
+                                        partialCatchUp().at(1),
+                                        loseRecord().at(1),
+                                        election().at(1))),
+                scope(
+                        "a deposed leader leaves",
+                        () -> three().search(reconfig("3"), election().at(2))));
+    }
+
+    static List<Scope> smallStandalones() {
+        return List.of(
                 scope(
                         "growth from standalone",
                         () -> serving("1:standalone")
@@ -272,38 +307,7 @@ final class AdmissionSearchTest {
                                 .write()
                                 .prepare("1 2", 1)
                                 .then(configure("1 2"), 2)
-                                .search(configure("1:standalone").at(1), crash(), write())),
-                scope("shrinking to one", () -> three().search(reconfig("1"), wipe().or(crash()))),
-                scope(
-                        "a copy from before growth",
-                        () -> serving("1", RECONFIG)
-                                .then(backUp(), 1)
-                                .reconfig("1 2 3", 2, 3)
-                                .search(restore()),
-                        OLD_COPY_WITHOUT_WITNESS),
-                scope(
-                        "another ensemble",
-                        () -> three().withForeignLeader(4, "1 2 4")
-                                .then(configure("1 2 3 4"), 2)
-                                .search(anyLoss().at(2), partition().at(2))),
-                scope(
-                        "a foreign single server",
-                        () -> three().withForeignLeader(4, "4")
-                                .then(configure("1 2 3 4"), 2)
-                                .search(anyLoss().at(2), partition().at(2)),
-                        BELIEVED_WRONG_LINES),
-                scope(
-                        "a learner loses its record",
-                        () -> grown().then(wipe(), 1)
-                                .settle()
-                                .admit(1)
-                                .search(
-                                        partialCatchUp().at(1),
-                                        loseRecord().at(1),
-                                        election().at(1))),
-                scope(
-                        "a deposed leader leaves",
-                        () -> three().search(reconfig("3"), election().at(2))));
+                                .search(configure("1:standalone").at(1), crash(), write())));
     }
 
     static List<Scope> largeLosses() {
