@@ -7,6 +7,7 @@ import io.paddock.command.Command;
 import io.paddock.command.FormatFeature;
 import io.paddock.command.Request;
 import io.paddock.outcome.ErrorCode;
+import io.paddock.outcome.Result;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -53,6 +54,9 @@ public final class Cost {
     /** Bytes that are only read again count for this fraction. */
     static final int READ_AGAIN_DIVISOR = 16;
 
+    /** The part at which a multi passed {@link #REQUEST_MAX}. It equals a malformed part, so compare by identity. */
+    static final Result.Part TOO_COSTLY = new Result.Part(ErrorCode.BAD_ARGUMENTS, Result.None.INSTANCE);
+
     private static final Command TOO_LONG_ACL = new Command.Refused(ErrorCode.INVALID_ACL);
 
     private Cost() {}
@@ -94,6 +98,12 @@ public final class Cost {
         LongSummaryStatistics costs =
                 parts.stream().mapToLong(part -> ofAuth(part, identities)).summaryStatistics();
         return costs.getMax() > AUTH_OF_ACL_MAX || costs.getSum() > AUTH_OF_MULTI_MAX;
+    }
+
+    /** Returns whether this is the result of a multi that was refused for {@link #REQUEST_MAX}. */
+    @SuppressWarnings("ReferenceEquality")
+    public static boolean hasReachedTooMuch(Result result) {
+        return result instanceof Result.Parts multi && multi.parts().stream().anyMatch(part -> part == TOO_COSTLY);
     }
 
     private static long ofAuth(Command command, List<Identity> identities) {

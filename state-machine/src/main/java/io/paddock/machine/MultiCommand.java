@@ -27,11 +27,12 @@ final class MultiCommand {
         List<Result.Part> parts = new ArrayList<>(commands.size());
         for (int i = 0; i < commands.size(); i++) {
             tx.meter().addListed(Cost.OPERATION);
-            ErrorCode error = tx.meter().isRequestOver() ? ErrorCode.BAD_ARGUMENTS : decide(tx, commands.get(i));
+            boolean isOver = tx.meter().isRequestOver();
+            ErrorCode error = isOver ? ErrorCode.BAD_ARGUMENTS : decide(tx, commands.get(i));
             if (error != ErrorCode.OK) {
                 overlay.rollBack();
                 tx.forget();
-                tx.answer(failed(commands.size(), i, error));
+                tx.answer(isOver ? failed(commands.size(), i, Cost.TOO_COSTLY) : failed(commands.size(), i, error));
                 return error;
             }
             parts.add(new Result.Part(ErrorCode.OK, tx.takeResult()));
@@ -45,10 +46,14 @@ final class MultiCommand {
      * back, and the parts after it are not tried.
      */
     static Result.Parts failed(int count, int failed, ErrorCode error) {
+        return failed(count, failed, new Result.Part(error, Result.None.INSTANCE));
+    }
+
+    private static Result.Parts failed(int count, int failed, Result.Part refusal) {
         List<Result.Part> parts = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             if (i == failed) {
-                parts.add(new Result.Part(error, Result.None.INSTANCE));
+                parts.add(refusal);
             } else {
                 parts.add(i < failed ? UNDONE : NOT_TRIED);
             }

@@ -147,7 +147,12 @@ final class CostTest {
         createWithLongAcls("/a", 20, 0);
         moveTo(FormatFeature.COST_LIMITS.since());
 
-        assertThat(fixture.submit(multi(settingAll("/a", 20))).error()).isEqualTo(ErrorCode.BAD_ARGUMENTS);
+        assertThat(fixture.submit(multi(settingAll("/a", 20))))
+                .matches(
+                        costly -> costly.error() == ErrorCode.BAD_ARGUMENTS && Cost.hasReachedTooMuch(costly.result()));
+        assertThat(fixture.submit(multi(settingAll("no-slash", 1))))
+                .matches(malformed ->
+                        malformed.error() == ErrorCode.BAD_ARGUMENTS && !Cost.hasReachedTooMuch(malformed.result()));
         assertThat(fixture.text("/a/0")).isEmpty();
         assertThat(fixture.submit(multi(settingAll("/a", 10))).error()).isEqualTo(ErrorCode.OK);
     }

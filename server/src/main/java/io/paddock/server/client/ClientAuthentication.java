@@ -73,19 +73,24 @@ final class ClientAuthentication {
                 .ifPresent(end -> hasExpired = end);
         Proof proof = authenticator == null ? Proof.FAILED : authenticator.prove(call.credentials(), address);
         return switch (proof.verdict()) {
-            case ACCEPTED ->
-                proof.identities().stream().allMatch(pipeline::addIdentity)
-                        ? Conclusion.accepted(ReplyWriter.reply(xid, NO_ZXID, ErrorCode.OK))
-                        : Conclusion.refused(
-                                ReplyWriter.reply(xid, NO_ZXID, ErrorCode.AUTH_FAILED),
-                                "this server has no memory for another identity of this client (scheme " + call.scheme()
-                                        + ")");
+            case ACCEPTED -> accept(proof, call.scheme(), xid);
             case FAILED ->
                 Conclusion.refused(
                         ReplyWriter.reply(xid, NO_ZXID, ErrorCode.AUTH_FAILED),
                         "its credentials for the scheme " + call.scheme() + " were rejected");
             case STRANGER -> new Conclusion(Optional.empty(), false, "it expects another ensemble name");
         };
+    }
+
+    /** AuthFailed ends a client for good, so a lack of memory, which passes, only closes the connection. */
+    private Conclusion accept(Proof proof, String scheme, long xid) {
+        if (proof.identities().stream().allMatch(pipeline::addIdentity)) {
+            return Conclusion.accepted(ReplyWriter.reply(xid, NO_ZXID, ErrorCode.OK));
+        }
+        String reason = "this server has no memory for another identity of this client (scheme " + scheme + ")";
+        return proof.identities().stream().anyMatch(pipeline::isTooMuch)
+                ? Conclusion.refused(ReplyWriter.reply(xid, NO_ZXID, ErrorCode.AUTH_FAILED), reason)
+                : new Conclusion(Optional.empty(), false, reason);
     }
 
     /** Processes a SASL token. If SASL is off, the client gets an empty reply (ZooKeeper 3.9.5). */

@@ -191,10 +191,11 @@ final class SessionHandshake {
      * server lost the others. The ensemble decides later whether the session is still alive.
      *
      * <p>The owner of an ephemeral stays disconnected, or it would trust a lock that is about to expire. This server knows
-     * each ephemeral that the client has seen.
+     * each ephemeral that the client has seen. So does a client whose ephemeral waits for the quorum: its lock would give up
+     * at NotReadOnly, and nobody would delete the znode.
      */
     private Outcome openReadOnly(int timeoutMs) {
-        if (!isNew() && pipeline.hasEphemerals(hello.sessionId())) {
+        if (!isNew() && (pipeline.hasEphemerals(hello.sessionId()) || pipeline.awaitsEphemeral(hello.sessionId()))) {
             return refuse("a read-only server cannot keep the ephemerals of this session");
         }
         long session = isNew() ? gate.nextSessionId() : hello.sessionId();

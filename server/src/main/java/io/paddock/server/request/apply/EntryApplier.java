@@ -198,7 +198,7 @@ public final class EntryApplier {
     private void publishOwn(PendingRequest request, Step step) {
         answerReadsBefore(request);
         publish(step);
-        limits.answered(request, step.outcome().error());
+        limits.answered(request, step.outcome());
         request.requester().completed(request, step.outcome());
         request.memory().release();
     }

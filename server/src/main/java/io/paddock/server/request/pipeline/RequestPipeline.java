@@ -169,14 +169,18 @@ public final class RequestPipeline implements ConnectedClient {
         if (identities.contains(identity)) {
             return true;
         }
-        int chars = identities.stream().mapToInt(RequestPipeline::chars).sum() + chars(identity);
-        if (chars > IDENTITY_CHARS_MAX || !lasting.prove(chars(identity))) {
+        if (isTooMuch(identity) || !lasting.prove(chars(identity))) {
             return false;
         }
         List<Identity> more = new ArrayList<>(identities);
         more.add(identity);
         identities = List.copyOf(more);
         return true;
+    }
+
+    /** Returns whether a further identity exceeds the limit of a connection, however much memory is free. */
+    public boolean isTooMuch(Identity identity) {
+        return identities.stream().mapToInt(RequestPipeline::chars).sum() + chars(identity) > IDENTITY_CHARS_MAX;
     }
 
     private static int chars(Identity identity) {
@@ -223,6 +227,12 @@ public final class RequestPipeline implements ConnectedClient {
         } finally {
             parts.state().lock().unlockShared();
         }
+    }
+
+    /** Returns whether this server still has to apply a session's create of an ephemeral or a container. */
+    public boolean awaitsEphemeral(long session) {
+        return parts.batcher()
+                .holds(write -> write.requester().sessionId() == session && RecipeRequests.isOne(write.call()));
     }
 
     /** Returns whether the password is right, or the session unknown here. */

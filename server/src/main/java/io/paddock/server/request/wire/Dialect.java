@@ -50,7 +50,7 @@ public final class Dialect {
      *
      * @param outbox gets the replies of the connection
      * @param counters counts the use of the extensions
-     * @param onTooManyParts runs when the extensions are on and a multi exceeds {@link RequestReader#MULTI_PARTS_MAX}
+     * @param onTooManyParts runs when a multi exceeds {@link RequestReader#MULTI_PARTS_MAX}
      */
     public Dialect(KeeperExtensions extensions, Outbox outbox, Consumer<Counter> counters, Runnable onTooManyParts) {
         this.extensions = extensions;
@@ -105,7 +105,7 @@ public final class Dialect {
 
     /** Decodes the body of a request, like {@link RequestReader#read}. */
     public Call read(OpCode code, ByteBuf body) {
-        Call call = extensions.isEnabled() ? readOrRefuse(code, body) : RequestReader.read(code, body);
+        Call call = readOrRefuse(code, body);
         if (client == Client.UNKNOWN && code != OpCode.AUTH && code != OpCode.PING) {
             recognise(call);
         }
@@ -125,6 +125,9 @@ public final class Dialect {
 
     private Call readOrRefuse(OpCode code, ByteBuf body) {
         try {
+            if (!extensions.isEnabled()) {
+                return RequestReader.read(code, new JuteReader(body));
+            }
             return switch (code) {
                 case CHECK_NOT_EXISTS, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE, CHECK_STAT, TRY_REMOVE ->
                     new Call.Write(write(code, new JuteReader(body)));
@@ -132,7 +135,9 @@ public final class Dialect {
                     new Call.Queries(List.of(query(code, new JuteReader(body))), List.of(code));
                 case MULTI -> new Call.Write(new Command.Multi(RequestReader.parts(new JuteReader(body), this::write)));
                 case MULTI_READ ->
-                    client == Client.CLICKHOUSE ? multiRead(new JuteReader(body)) : RequestReader.read(code, body);
+                    client == Client.CLICKHOUSE
+                            ? multiRead(new JuteReader(body))
+                            : RequestReader.read(code, new JuteReader(body));
                 default -> RequestReader.read(code, body);
             };
         } catch (IOException malformed) {

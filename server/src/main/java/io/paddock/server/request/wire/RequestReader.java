@@ -87,7 +87,7 @@ public final class RequestReader {
         };
     }
 
-    private static Call read(OpCode code, JuteReader in) throws IOException {
+    static Call read(OpCode code, JuteReader in) throws IOException {
         return switch (code) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL ->
                 new Call.Write(single(code, in));
@@ -318,7 +318,10 @@ public final class RequestReader {
                             "invalid operation type " + header.getType() + " in a multiRead");
             }
             boolean isMixed = writes > 0 && (isSpoiled || !parts.isEmpty());
-            if (isMixed || parts.size() > MULTI_PARTS_MAX) {
+            if (parts.size() > MULTI_PARTS_MAX) {
+                throw MalformedRequestException.tooManyParts();
+            }
+            if (isMixed) {
                 throw new MalformedRequestException(parts.size() + " reads and " + writes + " writes in a multiRead");
             }
         }

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** The batches that this server has made and not applied yet, oldest first. Thread-safe. */
 final class UnappliedBatches {
@@ -109,6 +110,10 @@ final class UnappliedBatches {
                         && batches.size() < WritePace.IN_FLIGHT_MAX
                         && bytes < (long) settings.batchesInFlightMax() * settings.batchBytesMax());
         return isPostponed || !hasRoom ? 0 : settings.costInFlightMax() - cost;
+    }
+
+    synchronized boolean contains(Predicate<PendingRequest> wanted) {
+        return batches.stream().anyMatch(batch -> batch.requests().stream().anyMatch(wanted));
     }
 
     synchronized int size() {

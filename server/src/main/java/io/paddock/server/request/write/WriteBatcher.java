@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jctools.queues.MpscUnboundedArrayQueue;
 
@@ -188,6 +189,16 @@ public final class WriteBatcher implements Runnable {
         if (!unapplied.isPostponed()) {
             sendAgain();
         }
+    }
+
+    /** Returns whether such a write waits for its outcome. Looks at all writes, and can miss one that is just being sent. */
+    public boolean holds(Predicate<PendingRequest> wanted) {
+        for (PendingRequest write : arrived) {
+            if (wanted.test(write)) {
+                return true;
+            }
+        }
+        return unapplied.contains(wanted);
     }
 
     /** Returns whether this server is the leader, as far as it knows. */

@@ -146,6 +146,21 @@ class ManyWatchesTest {
         assertThat(client.closedBecause()).contains("no memory");
     }
 
+    @Test
+    void anEphemeralIsAwaitedUntilItIsApplied() {
+        Client client = server.client();
+        Client other = server.client();
+        RequestPipeline pipeline = client.pipeline();
+
+        other.send(OneServer.set("/"));
+        client.send(OneServer.create("/e", CreateMode.EPHEMERAL));
+
+        assertThat(pipeline.awaitsEphemeral(pipeline.sessionId())).isTrue();
+        assertThat(pipeline.awaitsEphemeral(other.pipeline().sessionId())).isFalse();
+        server.applyAll();
+        assertThat(pipeline.awaitsEphemeral(pipeline.sessionId())).isFalse();
+    }
+
     private static void fill(Client greedy) {
         greedy.send(IntStream.range(0, TOO_MANY)
                 .mapToObj(i -> new Call.AddWatch(WATCHED + i, false))

@@ -35,9 +35,11 @@ final class CuratorRecipes implements Closeable {
 
     private final String servers;
     private final Znodes znodes;
+    private final boolean acceptsReadOnly;
     private final List<CuratorFramework> clients = new CopyOnWriteArrayList<>();
 
-    CuratorRecipes(String servers, Znodes znodes) {
+    CuratorRecipes(String servers, Znodes znodes, boolean acceptsReadOnly) {
+        this.acceptsReadOnly = acceptsReadOnly;
         this.servers = servers;
         this.znodes = znodes;
     }
@@ -50,6 +52,7 @@ final class CuratorRecipes implements Closeable {
                 .connectionTimeoutMs(RecipeSet.SESSION_TIMEOUT_MS)
                 .retryPolicy(new ExponentialBackoffRetry(RETRY_MS, RETRIES))
                 .authorization("digest", (user + ":password").getBytes(UTF_8))
+                .canBeReadOnly(acceptsReadOnly)
                 // The tracker would replace the given servers.
                 .ensembleTracker(false)
                 .build();
@@ -59,6 +62,10 @@ final class CuratorRecipes implements Closeable {
             throw new IllegalStateException("expected a connection to " + servers);
         }
         return client;
+    }
+
+    List<CuratorFramework> clients() {
+        return List.copyOf(clients);
     }
 
     private CuratorFramework connect() throws InterruptedException {

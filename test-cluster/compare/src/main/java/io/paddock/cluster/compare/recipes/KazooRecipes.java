@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 final class KazooRecipes {
     private KazooRecipes() {}
 
-    static List<Recipe> start(String servers, Znodes znodes) throws IOException {
+    static List<Recipe> start(String servers, Znodes znodes, boolean acceptsReadOnly) throws IOException {
         Process process;
         try (InputStream script = Objects.requireNonNull(KazooRecipes.class.getResourceAsStream("recipes.py"))) {
             process = new ProcessBuilder(
@@ -28,7 +28,8 @@ final class KazooRecipes {
                             RecipeSet.USER,
                             znodes.list(),
                             znodes.child(Znodes.FIRST),
-                            znodes.lock() + "-of-kazoo")
+                            znodes.lock() + "-of-kazoo",
+                            String.valueOf(acceptsReadOnly))
                     .redirectErrorStream(true)
                     .start();
         }

@@ -46,10 +46,11 @@ public final class RecipeSet implements Closeable {
     private final LeaderLatch nextLeader;
     private volatile String mark = "";
 
-    private RecipeSet(String servers, String witnessServers, Duration limit) throws InterruptedException {
+    private RecipeSet(String servers, String witnessServers, Duration limit, boolean acceptsReadOnly)
+            throws InterruptedException {
         this.limit = limit;
-        curator = new CuratorRecipes(servers, znodes);
-        outside = new CuratorRecipes(witnessServers, znodes);
+        curator = new CuratorRecipes(servers, znodes, acceptsReadOnly);
+        outside = new CuratorRecipes(witnessServers, znodes, acceptsReadOnly);
         witness = outside.connect("witness");
         firstLeader = curator.latch();
         nextLeader = curator.latch();
@@ -63,11 +64,17 @@ public final class RecipeSet implements Closeable {
      */
     public static RecipeSet start(String servers, String witnessServers, Duration limit)
             throws IOException, InterruptedException {
+        return start(servers, witnessServers, limit, false);
+    }
+
+    /** @param acceptsReadOnly whether the clients also connect to a server without a quorum */
+    static RecipeSet start(String servers, String witnessServers, Duration limit, boolean acceptsReadOnly)
+            throws IOException, InterruptedException {
         // It would print a stack trace for each failed attempt.
         Configurator.setLevel("org.apache.curator", Level.OFF);
-        RecipeSet set = new RecipeSet(servers, witnessServers, limit);
+        RecipeSet set = new RecipeSet(servers, witnessServers, limit, acceptsReadOnly);
         try {
-            set.begin(servers);
+            set.begin(servers, acceptsReadOnly);
             return set;
         } catch (InterruptedException | RuntimeException failed) {
             set.close();
@@ -78,14 +85,14 @@ public final class RecipeSet implements Closeable {
         }
     }
 
-    private void begin(String servers) throws Exception {
+    private void begin(String servers, boolean acceptsReadOnly) throws Exception {
         for (String name : List.of(Znodes.FIRST, SPARE)) {
             witness.create().creatingParentsIfNeeded().forPath(znodes.child(name), new byte[0]);
         }
         recipes.addAll(curator.start(() -> mark));
         recipes.addAll(curator.startMembers(witness));
         if (KazooLocks.obstacle().isEmpty()) {
-            recipes.addAll(KazooRecipes.start(servers, znodes));
+            recipes.addAll(KazooRecipes.start(servers, znodes, acceptsReadOnly));
         }
         firstLeader.start();
         Deadline.in(limit).await("the first latch leads", firstLeader::hasLeadership);
@@ -106,6 +113,16 @@ public final class RecipeSet implements Closeable {
             witness.delete().forPath(znodes.child(SPARE));
             witness.setData().forPath(znodes.child(Znodes.FIRST), new byte[0]);
         });
+    }
+
+    /** Returns the clients of Curator's recipes, which an application also uses for requests of its own. */
+    List<CuratorFramework> clients() {
+        return curator.clients();
+    }
+
+    /** Returns the znode below which all recipes work. */
+    String root() {
+        return znodes.root();
     }
 
     /** Makes the list that the caches follow too long for a Java client. */

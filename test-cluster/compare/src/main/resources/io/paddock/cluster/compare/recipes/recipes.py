@@ -9,7 +9,7 @@ from kazoo.client import KazooClient
 from kazoo.exceptions import KazooException
 from kazoo.retry import KazooRetry
 
-SERVERS, TIMEOUT_MS, USER, LIST, FIRST, LOCK = sys.argv[1:]
+SERVERS, TIMEOUT_MS, USER, LIST, FIRST, LOCK, READ_ONLY = sys.argv[1:]
 
 
 def connect() -> Any:
@@ -17,6 +17,7 @@ def connect() -> Any:
         SERVERS,
         timeout=int(TIMEOUT_MS) / 1000,
         auth_data=[("digest", USER + ":password")],
+        read_only=READ_ONLY == "true",
         connection_retry=KazooRetry(max_tries=-1, max_delay=1),
     )
     client.start(timeout=60)

@@ -17,7 +17,20 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.Quotas;
+import org.apache.zookeeper.StatsTrack;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +76,26 @@ final class RecipeSetTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(ServerKind.class)
+    void recipesRecoverAfterTheirIdentitiesHaveLackedMemory(ServerKind kind) throws Exception {
+        try (LocalEnsemble ensemble =
+                        LocalEnsemble.start(EnsembleSettings.of(kind, 1).withJvmArgument(GreedyClient.SMALL_BUDGET));
+                RecipeSet recipes = start(ensemble.server(1))) {
+            RawClient greedy = GreedyClient.at(ensemble.server(1).address(), LIMIT);
+            for (CuratorFramework client : recipes.clients()) {
+                authenticate(client.getZookeeperClient().getZooKeeper(), 10);
+            }
+            stirAndHold(recipes);
+            greedy.close();
+
+            assertThat(recipes.unrecovered()).isEmpty();
+            if (kind == ServerKind.PADDOCK) {
+                assertThat(ensemble.server(1).log()).content().contains("no memory for another identity");
+            }
+        }
+    }
+
     @Test
     void recipesRecoverAfterNoQuorumHasHadDiskSpace() throws Exception {
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3))) {
@@ -102,6 +135,143 @@ final class RecipeSetTest {
                         .isFalse();
                 Deadline.pause();
             }
+
+            assertThat(recipes.unrecovered()).isEmpty();
+        }
+    }
+
+    /** The application sends them with the clients of its recipes. */
+    @ParameterizedTest
+    @EnumSource(ServerKind.class)
+    void recipesRecoverFromWritesThatAreTooLargeOrCostly(ServerKind kind) throws Exception {
+        try (LocalEnsemble ensemble =
+                        LocalEnsemble.start(EnsembleSettings.of(kind, 1).withJvmArgument("-Djute.maxbuffer=4000000"));
+                RecipeSet recipes = start(ensemble.server(1))) {
+            List<ACL> addresses = IntStream.range(0, 5000)
+                    .mapToObj(i -> new ACL(Perms.ALL, new Id("ip", "127.0." + i / 250 + "." + i % 250)))
+                    .toList();
+            recipes.clients().get(0).create().withACL(addresses).forPath("/guarded");
+            recipes.stir();
+            for (CuratorFramework client : recipes.clients()) {
+                ZooKeeper own = client.getZookeeperClient().getZooKeeper();
+                authenticate(own, 400);
+                List<ACL> creators = IntStream.rangeClosed(1, Perms.ALL)
+                        .mapToObj(permissions -> new ACL(permissions, Ids.AUTH_IDS))
+                        .toList();
+                List<RecipeSet.Step> writes = List.of(
+                        () -> own.create("/own", null, creators, CreateMode.PERSISTENT_SEQUENTIAL),
+                        () -> own.multi(Collections.nCopies(1000, Op.setData("/guarded", null, -1))),
+                        () -> own.multi(Collections.nCopies(100_001, Op.check("/", -1))));
+                for (RecipeSet.Step write : writes) {
+                    assertThat(RecipeSet.succeeds(write) && kind == ServerKind.PADDOCK)
+                            .as("Paddock accepts it")
+                            .isFalse();
+                }
+            }
+
+            assertThat(recipes.unrecovered()).isEmpty();
+            if (kind == ServerKind.PADDOCK) {
+                assertThat(ensemble.server(1).log())
+                        .content()
+                        .contains(
+                                "Send fewer creations at once (client 127.0.0.1, session 0x",
+                                "Split the multi (client 127.0.0.1, session 0x",
+                                "refused client 127.0.0.1: its multi has more than");
+            }
+        }
+    }
+
+    private static void authenticate(ZooKeeper client, int identities) {
+        for (int i = 0; i < identities; i++) {
+            client.addAuthInfo("digest", ("user" + i + ":password").getBytes(UTF_8));
+        }
+    }
+
+    /** Some recipes give up at ZooKeeper's QuotaExceeded too. */
+    @Test
+    void recipesRecoverFromAHardQuotaIfTheyDoOnZooKeeper() throws Exception {
+        List<String> onZooKeeper = unrecoveredFromQuota(ServerKind.ZOOKEEPER);
+
+        assertThat(onZooKeeper).doesNotContain("CuratorCache", "InterProcessMutex");
+        assertThat(unrecoveredFromQuota(ServerKind.PADDOCK)).isSubsetOf(onZooKeeper);
+    }
+
+    private static List<String> unrecoveredFromQuota(ServerKind kind) throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(
+                        EnsembleSettings.of(kind, 1).withJvmArgument("-Dzookeeper.enforceQuota=true"));
+                RecipeSet recipes = start(ensemble.server(1))) {
+            CuratorFramework client = recipes.clients().get(0);
+            String limits = Quotas.limitPath(recipes.root());
+            StatsTrack quota = new StatsTrack();
+            quota.setCountHardLimit(1);
+            client.create().creatingParentsIfNeeded().forPath(limits, quota.getStatsBytes());
+            client.create().forPath(Quotas.statPath(recipes.root()), new StatsTrack().getStatsBytes());
+            assertThat(RecipeSet.succeeds(() -> client.create().forPath(recipes.root() + "/more")))
+                    .isFalse();
+            stirAndHold(recipes);
+            quota.setCountHardLimit(1000);
+            client.setData().forPath(limits, quota.getStatsBytes());
+            return recipes.unrecovered();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(ServerKind.class)
+    void recipesRecoverFromAServerThatWasReadOnly(ServerKind kind) throws Exception {
+        EnsembleSettings settings = EnsembleSettings.of(kind, 2)
+                .withConfig("localSessionsEnabled", "true")
+                .withConfig("localSessionsUpgradingEnabled", "true")
+                .withJvmArgument("-Dreadonlymode.enabled=true");
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
+            ServerProcess server = ensemble.server(1);
+            Deadline.in(LIMIT).await("the server accepts writes", () -> acceptsWrites(server));
+            try (RecipeSet recipes = RecipeSet.start(server.connectString(), server.connectString(), LIMIT, true)) {
+                ensemble.server(2).kill9();
+                Deadline.in(LIMIT)
+                        .await(
+                                "a recipe has a read-only session",
+                                () -> recipes.clients().stream().anyMatch(RecipeSetTest::isReadOnly));
+                stirAndHold(recipes);
+                ensemble.server(2).start();
+                Deadline.in(LIMIT).await("the server accepts writes again", () -> acceptsWrites(server));
+
+                assertThat(recipes.unrecovered()).isEmpty();
+            }
+        }
+    }
+
+    private static boolean acceptsWrites(ServerProcess server) {
+        try {
+            return server.words().answer("isro").equals("rw");
+        } catch (IOException silent) {
+            return false;
+        }
+    }
+
+    private static boolean isReadOnly(CuratorFramework client) {
+        try {
+            return client.getZookeeperClient().getZooKeeper().getState() == ZooKeeper.States.CONNECTEDREADONLY;
+        } catch (Exception failed) {
+            throw new IllegalStateException(failed);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(ServerKind.class)
+    void recipesRecoverAfterTheirClientsHaveNotReadTheirReplies(ServerKind kind) throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(kind, 1));
+                StallingRelay relay = new StallingRelay(ensemble.server(1).address());
+                RecipeSet recipes = RecipeSet.start(relay.connectString(), ensemble.connectString(), LIMIT)) {
+            recipes.clients().get(0).create().forPath("/large", new byte[500_000]);
+            CompletableFuture<Boolean> end = new CompletableFuture<>();
+            relay.stallUntil(end);
+            for (CuratorFramework client : recipes.clients()) {
+                for (int i = 0; i < 16; i++) {
+                    client.getData().inBackground().forPath("/large");
+                }
+            }
+            stirAndHold(recipes);
+            end.complete(true);
 
             assertThat(recipes.unrecovered()).isEmpty();
         }
