@@ -63,7 +63,7 @@
             </goals>
             <configuration>
               <skip>${packages.skip}</skip>
-              <includeArtifactIds>paddock-test-kit,paddock-faults,metrics-core,snappy-java</includeArtifactIds>
+              <includeArtifactIds>paddock-test-kit,paddock-faults,metrics-core,snappy-java,curator-client,curator-framework,curator-recipes,curator-x-discovery</includeArtifactIds>
               <outputDirectory>${project.build.directory}/compare-lib</outputDirectory>
             </configuration>
           </execution>

@@ -35,7 +35,9 @@ find_platform() {
 unpack_archive() {
   local archive=$target/paddock-$version.tar.gz
   [ -f "$archive" ] || fail "$archive is missing: run ./mvnw -Dunchecked package first."
-  tar --extract --file "$archive" --directory "$home" --strip-components 1 --no-same-owner --exclude lib/server/native
+  # Curator's 4 MB would exceed BYTES_MAX, and only the recipes of paddock compare need them.
+  tar --extract --file "$archive" --directory "$home" --strip-components 1 --no-same-owner --exclude lib/server/native \
+    --exclude 'lib/compare/lib/curator-*'
 }
 
 link_runtime() {

@@ -83,6 +83,13 @@ final class NoticesInPackagesTest {
     }
 
     @Test
+    void theArchiveHasCuratorAndNamesTheGuavaInsideIt() throws IOException {
+        assertThat(files(home, ".*/lib/compare/lib/curator-(client|framework|recipes|x-discovery)-.*\\.jar"))
+                .hasSize(4);
+        assertThat(index).contains("  contains  Guava ");
+    }
+
+    @Test
     void theDebianPackageHasTheNotices() throws Exception {
         Clients.require("dpkg-deb (Debian)", List.of("dpkg-deb", "--version"));
         Path deb = SelfContainedPackages.find(Path.of("..", "..", "dist", "target"), ".deb");
@@ -90,6 +97,7 @@ final class NoticesInPackagesTest {
         assertThat(ChildCommand.run(List.of("dpkg-deb", "--contents", deb.toString()))
                         .output())
                 .contains(
+                        "/usr/share/paddock/lib/compare/lib/curator-x-discovery-",
                         "/usr/share/doc/paddock/notices/THIRD-PARTY.txt",
                         "/usr/share/doc/paddock/notices/bom.cdx.json");
     }

@@ -201,7 +201,7 @@ public record Scenario(String name, String description, OptionalLong schedule, S
         }
         if (RECIPES.contains(this) && Scenario.class.getResource(CLASS_OF_CURATOR) == null) {
             return Optional.of(
-                    "Recipes need a checkout, or Curator's jars in lib/compare/lib (docs/learn/compare.md).");
+                    "Recipes need Curator, which the self-contained packages and the image lack. Run them from paddock-VERSION.tar.gz, or copy its lib/compare/lib/curator-*.jar into the same directory here.");
         }
         return name.equals(STALLED_DISK) && !FaultyMachine.isPossible()
                 ? Optional.of("Stalling a disk needs a C compiler (cc) and the C library's headers.")
