@@ -117,7 +117,7 @@ public final class Shell {
     }
 
     private ExitStatus run(ShellOptions options) {
-        options.checkSources().ifPresent(warning -> output(OutputFormat.TEXT).remark(warning));
+        options.requireOneSource();
         if (!options.command().isEmpty()) {
             return oneShot(options, options.command());
         }

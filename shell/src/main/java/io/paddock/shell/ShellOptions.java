@@ -1,10 +1,8 @@
 package io.paddock.shell;
 
-import io.paddock.shell.command.dispatch.CommandRunner;
 import io.paddock.shell.file.FalseBlanks;
 import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.file.PropertiesFile;
-import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.line.CommandOption;
 import io.paddock.shell.line.ParsedWords;
 import io.paddock.shell.line.ProgramNames;
@@ -149,26 +147,15 @@ final class ShellOptions {
         }
     }
 
-    /**
-     * Returns a warning if the line names several sources of commands, of which only one runs. Fails if that one
-     * writes, because it may depend on a {@code cd} or {@code connect} in the other.
-     */
-    Optional<String> checkSources() {
+    /** Fails if the line names several sources of commands, of which only one would run. */
+    void requireOneSource() {
         if (Stream.of(!command().isEmpty(), parsed.has("-c"), parsed.has("-f"))
                         .filter(isGiven -> isGiven)
                         .count()
-                <= 1) {
-            return Optional.empty();
-        }
-        Stream<List<String>> running = command().isEmpty()
-                ? CommandLineText.commands(commandText().orElseThrow()).stream().map(CommandLineText::words)
-                : Stream.of(command());
-        if (running.anyMatch(words -> !words.isEmpty() && CommandRunner.isWriting(words.get(0)))) {
+                > 1) {
             throw ShellFailure.usage(
                     "Give only one of -c, -f and a command; the commands after -c need quotes around them");
         }
-        return Optional.of("Warning: only " + (command().isEmpty() ? "-c" : "the command")
-                + " runs; give only one of -c, -f and a command");
     }
 
     ConnectSettings session() {

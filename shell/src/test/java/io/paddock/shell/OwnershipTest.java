@@ -169,7 +169,7 @@ class OwnershipTest {
         run(0, "create /apps; create /apps/db theirs; " + apply + " --root /app; create /app/locks");
 
         run(2, apply + " --root /apps/");
-        assertThat(run(0, apply + " --root /unnamed --source ''")).contains("Warning: --source is empty");
+        run(2, apply + " --root /app --source ''");
         assertThat(run(2, apply + " --root /app --prune --protect locks")).contains("write --protect /app/locks");
 
         assertThat(run(0, "get /apps/db; ls /app")).contains("theirs", "locks");

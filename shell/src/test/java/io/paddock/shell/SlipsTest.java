@@ -172,6 +172,8 @@ class SlipsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             set -v 0 /ann/app/port two words                 | must be a number
             delete -v 0 /ann/app/port /app                   | must be a number
+            reconfig -add '' -remove 3                       | -add is empty
+            setAcl -R /ann/app world:anyone:                 | closes /ann/app to everybody
             reconfig -members ''                             | -members is empty
             setAcl /ann/app ip:10.0.0.1:                     | to close it on purpose, write world:anyone:
             rm -r /ann /port                                 | Node does not exist: /port; nothing was deleted, and -f
@@ -260,15 +262,9 @@ class SlipsTest {
     }
 
     @Test
-    void anEmptyListOfServersToAddIsNoUsageError() {
-        assertThat(run(false, "reconfig", "-add", "", "-remove", "77")).isNotEqualTo(ExitStatus.USAGE);
-        assertThat(printed.text()).contains("Warning: -add is empty");
-    }
-
-    @Test
-    void aReadAfterTheTextOfCommandsRunsWithAWarning() {
-        assertThat(run(false, "-c", "get /missing", "get", "/app")).isEqualTo(ExitStatus.DONE);
-        assertThat(printed.text()).contains("Warning: only the command runs");
+    void anyCommandAfterTheTextOfCommandsIsAnErrorBecauseItMayDependOnThem() {
+        assertThat(run(false, "-c", "connect 127.0.0.1:1", "upgrade", "finalize"))
+                .isEqualTo(ExitStatus.USAGE);
     }
 
     @Test

@@ -109,7 +109,7 @@ public final class ProvisionOptions {
 
     public static Scope scope(Invocation call, String root, String source) {
         if (call.value("--source").filter(String::isBlank).isPresent()) {
-            Slips.askOrWarn(call, "--source is empty, so the owner of the subtree has no name", "Continue?");
+            throw call.usage("--source is empty; name the owner of the subtree");
         }
         Scope scope = new Scope(
                         root,

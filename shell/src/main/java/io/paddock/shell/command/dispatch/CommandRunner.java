@@ -109,8 +109,7 @@ public final class CommandRunner {
         }
     }
 
-    /** Returns whether the purpose of the command with this name is to write. */
-    public static boolean isWriting(String name) {
+    private static boolean isWriting(String name) {
         return WRITING.contains(name.toLowerCase(Locale.ROOT));
     }
 

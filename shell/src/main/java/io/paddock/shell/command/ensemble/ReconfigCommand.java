@@ -54,14 +54,9 @@ public final class ReconfigCommand implements ShellCommand {
         if (call.has("-file") && call.has("-members")) {
             throw call.usage("Can't use -file and -members together (conflicting non-incremental modes)");
         }
-        for (String option : List.of("-add", "-remove")) {
+        for (String option : List.of("-file", "-members", "-add", "-remove")) {
             if (call.value(option).filter(String::isBlank).isPresent()) {
-                Slips.askOrWarn(call, option + " is empty", "Continue?");
-            }
-        }
-        for (String option : List.of("-file", "-members")) {
-            if (call.value(option).filter(String::isBlank).isPresent()) {
-                throw call.usage(option + " is empty; name the new membership");
+                throw call.usage(option + " is empty; name the servers, or leave the option out");
             }
         }
         Optional<String> members =

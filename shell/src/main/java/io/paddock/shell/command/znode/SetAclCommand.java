@@ -67,14 +67,14 @@ public final class SetAclCommand implements ShellCommand {
                                 && entry.getId().getId().isEmpty())
                         || (entry.getId().getScheme().equals("digest")
                                 && entry.getId().getId().startsWith(":")));
-        if (acl.equals(List.of(new ACL(0, ZooDefs.Ids.ANYONE_ID_UNSAFE)))) {
+        if (!call.has("-R") && acl.equals(List.of(new ACL(0, ZooDefs.Ids.ANYONE_ID_UNSAFE)))) {
             Slips.askOrWarn(call, "This ACL closes " + path + " to everybody", "Continue?");
         } else if (isEveryEntryVoid) {
             Slips.askOrFail(
                     call,
                     "This ACL lacks a user or permissions, so it closes " + path + " to everybody",
                     "Continue?",
-                    "nothing was changed; to close it on purpose, write world:anyone:");
+                    "nothing was changed; to close it on purpose, write world:anyone: without -R");
         }
     }
 
