@@ -33,7 +33,7 @@ is_environment_file() {
   fi
   # systemd reads that file as root, and passes its variables on, so it is often closed to the server's user.
   # shellcheck disable=SC2034 # check_environment reports these.
-  if [[ $1 == */default/zookeeper && ! -r $1 ]]; then PADDOCK_FILE_SKIPPED="$1 $reason."; else PADDOCK_FILE_FAULT="$1 $reason."; fi
+  if [[ $1 == */default/zookeeper && -e $1 && ! -r $1 ]]; then PADDOCK_FILE_SKIPPED="$1 $reason."; else PADDOCK_FILE_FAULT="$1 $reason."; fi
   return 1
 }
 

@@ -8,7 +8,7 @@ export LANGUAGE=C
 # Fails if an environment file could not run.
 check_environment() {
   if [ -n "${PADDOCK_FILE_SKIPPED:-}" ]; then
-    printf 'Warning: %s Its variables count only if a service manager passes them on.\n' "$PADDOCK_FILE_SKIPPED" >&2
+    printf 'Warning: %s Its options count only if a service manager passes them on in SERVER_JVMFLAGS or JVMFLAGS.\n' "$PADDOCK_FILE_SKIPPED" >&2
   fi
   if [ -n "${PADDOCK_FILE_FAULT:-}" ]; then
     printf '%s Paddock does not start without this file, which may restrict access: correct it, or remove it.\n' "$PADDOCK_FILE_FAULT" >&2
@@ -71,7 +71,7 @@ check_start() {
   PADDOCK_LOG_LEVEL=error "${SERVER_COMMAND[@]}" ${sizes[@]+"${sizes[@]}"} -XX:TieredStopAtLevel=1 \
     io.paddock.server.tool.CheckMain "$@" || status=$?
   # These options stay, and may open a port of the running server, so a failure of Java itself proves nothing.
-  if [[ $status -eq 1 && " ${SERVER_COMMAND[*]} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" =~ \ (@|-agent|-Xrun|-XX:(Flags|VMOptionsFile)=) ]]; then
+  if [[ $status -eq 1 && " ${SERVER_COMMAND[*]} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" =~ \ (@|-agent|-Xrun|-XX:(Flags|VMOptionsFile)=|-Dcom.sun.management.config.file=) ]]; then
     return 0
   fi
   return "$status"

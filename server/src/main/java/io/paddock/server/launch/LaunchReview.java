@@ -2,7 +2,6 @@ package io.paddock.server.launch;
 
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
-import io.paddock.server.config.SettingDefinition;
 import io.paddock.server.config.SettingTable;
 import io.paddock.server.process.JavaCommand;
 import io.paddock.server.process.Launcher;
@@ -63,7 +62,7 @@ final class LaunchReview {
     }
 
     /**
-     * Returns the system properties from which the server names what has no effect, and the restrictions to keep.
+     * Returns the system properties from which the server names what has no effect.
      *
      * @throws ConfigException if a variable without effect restricts access or locates data
      */
@@ -90,9 +89,10 @@ final class LaunchReview {
                 ineffective.addAll(new ImageVariablesReview(environment.copy(), host, config).run(others, dataDir()));
             }
         }
-        List<String> reports = reviewReplacedOptions();
+        reviewReplacedOptions();
         requireData();
         findLogConfigurations();
+        List<String> reports = new ArrayList<>();
         addReport(reports, "needless", needless);
         addReport(reports, "ineffective", ineffective);
         return reports;
@@ -137,33 +137,19 @@ final class LaunchReview {
         return !lost.isEmpty();
     }
 
-    /** Returns the restrictions that {@code /etc/default/zookeeper} has dropped from a variable, which stay in force. */
-    private List<String> reviewReplacedOptions() throws ConfigException {
-        List<String> kept = new ArrayList<>();
+    private void reviewReplacedOptions() throws ConfigException {
         List<String> lost = lostOptions(Environment.FROM_SCRIPT + "REPLACED");
         for (Map.Entry<String, String> property :
                 JavaCommand.of(lost).properties().entrySet()) {
-            String name = property.getKey();
-            boolean isSet = environment.systemProperties().containsKey(name);
-            if (!restrictsOrLocates(name, property.getValue())) {
-                if (!isSet) {
-                    ineffective.add("-D" + name);
-                }
-            } else if (isSet || locatesData(name)) {
-                throw new ConfigException("/etc/default/zookeeper replaces a variable with -D" + name
+            if (restrictsOrLocates(property.getKey(), property.getValue())) {
+                throw new ConfigException("/etc/default/zookeeper replaces a variable with -D" + property.getKey()
                         + ", which would have no effect: add that option there, or remove the assignment from that"
                         + " file.");
-            } else {
-                kept.add("-D" + name + "=" + property.getValue());
+            }
+            if (!environment.systemProperties().containsKey(property.getKey())) {
+                ineffective.add("-D" + property.getKey());
             }
         }
-        return kept;
-    }
-
-    private static boolean locatesData(String property) {
-        return SettingTable.find(property.replaceFirst("^zookeeper\\.", ""))
-                .filter(SettingDefinition::locatesData)
-                .isPresent();
     }
 
     private List<String> lostOptions(String... variables) {

@@ -4,9 +4,12 @@ import io.paddock.raft.DurableFiles;
 import io.paddock.server.process.SystemErrors;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -83,15 +86,30 @@ public final class DirectoryCheck {
         }
     }
 
+    /** A server may still run, and delete files meanwhile. */
     private static void checkTree(Path root) throws IOException {
-        List<Path> paths;
-        try (Stream<Path> tree = Files.walk(root)) {
-            paths = tree.toList();
-        }
-        for (Path path : paths) {
-            if (!Files.isWritable(path) && DurableFiles.exists(path)) {
-                throw new AccessDeniedException(path.toString());
+        Files.walkFileTree(root, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
+                    throws IOException {
+                return visitFile(directory, attributes);
             }
-        }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                if (!Files.isWritable(file) && DurableFiles.exists(file)) {
+                    throw new AccessDeniedException(file.toString());
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                if (failure instanceof NoSuchFileException) {
+                    return FileVisitResult.CONTINUE;
+                }
+                throw failure;
+            }
+        });
     }
 }

@@ -156,18 +156,16 @@ class ZooKeeperEnvironmentTest {
         Path conf = Files.createDirectories(folder.resolve("etc/zookeeper/conf"));
         Files.createDirectories(folder.resolve("etc/default"));
         Files.move(config, conf.resolve("zoo.cfg"));
-        String jaas = "-Djava.security.auth.login.config=" + write("jaas", "Server { M required; };");
         write(
                 "etc/zookeeper/conf/environment",
-                "ZOOCFG=zoo.cfg\n" + variable
-                        + "='-Dzookeeper.sessionRequireClientSASLAuth=true -Dzookeeper.skipACL=yes " + jaas + "'");
+                "ZOOCFG=zoo.cfg\n" + variable + "=-Dzookeeper.sessionRequireClientSASLAuth=true");
         write("etc/default/zookeeper", variable + "=-Xss1m");
 
-        Installation.Outcome started = run("start-server.sh", conf.toString());
+        Installation.Outcome rejected = run("start-server.sh", conf.toString());
 
-        assertThat(started.text()).contains("-Xss1m, ", "-Dzookeeper.sessionRequireClientSASLAuth=true", jaas);
-        assertThat(started.text()).doesNotContain("-Dzookeeper.skipACL=yes");
-        assertThat(started.status()).isZero();
+        assertThat(rejected.text())
+                .startsWith("/etc/default/zookeeper replaces a variable with -Dzookeeper.sessionRequireClientSASLAuth");
+        assertThat(rejected.status()).isEqualTo(2);
     }
 
     /** Root keeps its user, and loses only its privilege to read every file. */
