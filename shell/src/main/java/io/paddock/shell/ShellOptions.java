@@ -6,6 +6,7 @@ import io.paddock.shell.file.PropertiesFile;
 import io.paddock.shell.line.CommandOption;
 import io.paddock.shell.line.ParsedWords;
 import io.paddock.shell.line.ProgramNames;
+import io.paddock.shell.line.UsageText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.OutputFormat;
@@ -97,11 +98,7 @@ final class ShellOptions {
         } catch (ParameterException e) {
             throw ShellFailure.usage(e.getMessage()
                     + System.lineSeparator()
-                    + new CommandLine.Help(
-                                    commandLine.getCommandSpec(),
-                                    CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
-                            .synopsis(0)
-                            .strip());
+                    + UsageText.synopsisOf(commandLine.getCommandSpec()).strip());
         }
     }
 
@@ -114,9 +111,7 @@ final class ShellOptions {
     }
 
     String help() {
-        return new CommandLine(spec())
-                .getUsageMessage(CommandLine.Help.Ansi.OFF)
-                .stripTrailing();
+        return UsageText.of(new CommandLine(spec())).stripTrailing();
     }
 
     /** Returns the words of the command. Empty for a script or an interactive shell. */

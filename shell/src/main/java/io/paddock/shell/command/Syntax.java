@@ -2,6 +2,7 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.line.CommandOption;
 import io.paddock.shell.line.ParsedWords;
+import io.paddock.shell.line.UsageText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import java.util.ArrayList;
@@ -199,9 +200,7 @@ public final class Syntax {
 
     /** The first line of the help, which a usage error shows. */
     public String synopsis() {
-        return new CommandLine.Help(spec(), CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
-                .synopsis(0)
-                .strip();
+        return UsageText.synopsisOf(spec()).strip();
     }
 
     /** The whole help with the examples. */
@@ -214,7 +213,7 @@ public final class Syntax {
             examples.forEach(example -> example.helpLines().forEach(line -> footer.add(escape(line))));
             spec.usageMessage().footer(footer.toArray(String[]::new));
         }
-        return new CommandLine(spec).getUsageMessage(CommandLine.Help.Ansi.OFF).stripTrailing();
+        return UsageText.of(new CommandLine(spec)).stripTrailing();
     }
 
     /** Reads the words after the command's name, or fails and shows the synopsis. */
