@@ -24,7 +24,6 @@ import io.paddock.server.storage.DataDirectory;
 import io.paddock.session.Owner;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * The result of joining the ensemble: the other servers accept this one and know its incarnation.
@@ -46,21 +45,6 @@ public record Membership(
 
     /** How often a waiting server reads its lines again. */
     private static final long LINES_MS = 200;
-
-    /** The facts about the data of this server that admission needs. */
-    public interface OwnData extends StoreHealth {
-        /** Returns the last entry in the store, which is {@link LogPosition#START} for a new one. Empty if no store is sound. */
-        Optional<LogPosition> soundPosition();
-
-        /** The corruption that the attempt to rebuild the store has found in the log. */
-        Optional<String> logDamage();
-
-        /** Returns the cluster ID in the sound store. */
-        long clusterId();
-
-        /** Whether a migration from ZooKeeper has just written the store. */
-        boolean isKnownToBeNew();
-    }
 
     /** The ports that answer health probes while this server waits for its ensemble. */
     public interface ProbePorts extends AutoCloseable {

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param raft the settings of this start
  */
-record UnusedStandalone(DataDirectory data, RaftSettings raft, Membership.OwnData own) {
+record UnusedStandalone(DataDirectory data, RaftSettings raft, OwnData own) {
     private static final Logger LOG = LoggerFactory.getLogger(UnusedStandalone.class);
 
     /** Replaces the record of such a server, before admission reads it. Changes no other file. */

@@ -13,6 +13,7 @@ import io.paddock.raft.ratis.StoredLog;
 import io.paddock.server.config.Periods;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.Membership;
+import io.paddock.server.ensemble.OwnData;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.OrderFile;
@@ -47,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * <p>The thread that starts the server calls {@link #open}, then admission decides, perhaps for {@link #planSetAside}, and then
  * {@link #state} returns the store for Raft. The methods that are used afterwards are thread-safe.
  */
-public final class StoreCondition implements Membership.OwnData {
+public final class StoreCondition implements OwnData {
 
     static final String RESTART_REASON = "its store is damaged";
 
