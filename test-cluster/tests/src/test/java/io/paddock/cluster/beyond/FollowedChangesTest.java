@@ -184,7 +184,8 @@ final class FollowedChangesTest {
     }
 
     private static void signal(Process process, String name) throws IOException, InterruptedException {
-        int status = new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid()))
+        // The kill of procps does not know CONT in Turkish.
+        int status = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
                 .inheritIO()
                 .start()
                 .waitFor();
