@@ -40,6 +40,10 @@ final class AuditTest {
 
     private static List<String> linesOf(ServerKind kind) throws Exception {
         EnsembleSettings settings = EnsembleSettings.of(kind, 1).withConfig("audit.enable", "true");
+        if (kind == ServerKind.ZOOKEEPER) {
+            // In Turkish, ZooKeeper writes the names of the fields with a dotless i.
+            settings = settings.withJvmArgument("-Duser.language=en");
+        }
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
             ServerProcess server = ensemble.server(1);
             try (OfficialClient client = OfficialClient.connect(server.connectString(), TIMEOUT_MS)) {
