@@ -21,6 +21,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,18 +83,41 @@ final class ScriptedUpgradeTest {
         }
     }
 
+    /** Its scripts know only the former main class. */
+    @Test
+    void aLinkLeadsUpAndBackToTheFifthRelease() throws Exception {
+        switchTheLink(start(ReleasedBuild.FIFTH));
+    }
+
+    @Test
+    void theManualsStepsAndTheDebianPackageLeadUpAndBackToThePreviousRelease() throws Exception {
+        followTheManualAndInstallThePackage(start(ReleasedBuild.SIXTH));
+    }
+
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(strings = {ReleasedBuild.FIFTH, ReleasedBuild.SIXTH})
-    void aLinkTheManualsStepsAndTheDebianPackageLeadUpAndBack(String commit) throws Exception {
+    void allWaysLeadUpAndBackInOneSequence(String commit) throws Exception {
+        Path earlier = start(commit);
+        switchTheLink(earlier);
+        followTheManualAndInstallThePackage(earlier);
+    }
+
+    private Path start(String commit) throws Exception {
         Path earlier = assemble(commit);
         succeed(script(link(earlier), "zkServer.sh", "start"));
         assertServing(earlier);
+        return earlier;
+    }
 
+    private void switchTheLink(Path earlier) throws Exception {
         for (Path release : List.of(current, earlier)) {
             succeed(script(link(release), "zkServer.sh", "restart"));
             assertServing(release);
         }
+    }
 
+    private void followTheManualAndInstallThePackage(Path earlier) throws Exception {
         for (List<Path> step : List.of(List.of(earlier, current), List.of(current, earlier))) {
             succeed(script(step.get(0).resolve(HOME), "stop-server.sh"));
             succeed(script(step.get(1).resolve(HOME), "start-server.sh", "--daemon"));
