@@ -122,8 +122,8 @@ public record Membership(
                 diskOf(raft, own),
                 new AdmissionHost(
                         raft, AdmissionHost.options(config, own.isKnownToBeNew()), listed, own, fatal, restart));
-        if (own.logDamage().isPresent()) {
-            admission.logIsCorrupt(own.logDamage().get());
+        if (own.logCorruption().isPresent()) {
+            admission.logIsCorrupt(own.logCorruption().get());
         }
         requests.begin(admission);
         SnapshotFiles snapshots = SnapshotFiles.open(data.checkpoints());

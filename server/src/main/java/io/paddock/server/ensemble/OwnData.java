@@ -9,7 +9,7 @@ public interface OwnData extends StoreHealth {
     Optional<LogPosition> soundPosition();
 
     /** The corruption that the attempt to rebuild the store has found in the log. */
-    Optional<String> logDamage();
+    Optional<String> logCorruption();
 
     /** Returns the cluster ID in the sound store. */
     long clusterId();

@@ -67,7 +67,9 @@ record UnusedStandalone(DataDirectory data, RaftSettings raft, OwnData own) {
         KeptLog log = PastFiles.in(data, RaftSettings.logDirectory(data.log(), raft.cluster()))
                 .log();
         Optional<LogPosition> store = own.soundPosition();
-        if (store.isEmpty() || own.logDamage().isPresent() || !log.firstLive().equals(OptionalLong.of(0))) {
+        if (store.isEmpty()
+                || own.logCorruption().isPresent()
+                || !log.firstLive().equals(OptionalLong.of(0))) {
             return false;
         }
         AtomicBoolean isUnused = new AtomicBoolean(true);

@@ -67,7 +67,7 @@ public final class StoreCondition implements OwnData {
     private final StoredLog log;
     private final Set<Integer> voters;
     private volatile Optional<PublishedState> opened = Optional.empty();
-    private Optional<String> logDamage = Optional.empty();
+    private Optional<String> logCorruption = Optional.empty();
     private volatile boolean isBehind;
     private boolean isNew;
     private volatile Optional<String> damage = Optional.empty();
@@ -116,8 +116,8 @@ public final class StoreCondition implements OwnData {
         if (damage.isEmpty()) {
             DurableFiles.deleteTree(files.replacement());
             // An operator may have chosen the store of a server that has exited for its corrupt log.
-            if (DurableFiles.exists(new OrderFile(data.root()).path()) && log.exists() && logDamage.isEmpty()) {
-                logDamage = damageOfLog(snapshots);
+            if (DurableFiles.exists(new OrderFile(data.root()).path()) && log.exists() && logCorruption.isEmpty()) {
+                logCorruption = damageOfLog(snapshots);
             }
         } else if (config.ensemble().isStandalone()) {
             throw needsBackup();
@@ -257,8 +257,8 @@ public final class StoreCondition implements OwnData {
     }
 
     @Override
-    public Optional<String> logDamage() {
-        return logDamage;
+    public Optional<String> logCorruption() {
+        return logCorruption;
     }
 
     /** Returns the move that the task of this record needs. May read the whole log for that, and close the store. */
@@ -297,7 +297,7 @@ public final class StoreCondition implements OwnData {
         files.setAsideAll(lastEntry);
         snapshots.startEmpty();
         damage = Optional.empty();
-        logDamage = Optional.empty();
+        logCorruption = Optional.empty();
         LOG.warn(
                 "this server fetches the state from the other servers, and keeps its previous files in {}",
                 files.folder());
@@ -404,7 +404,7 @@ public final class StoreCondition implements OwnData {
     }
 
     /**
-     * Reports that the log is corrupt, see {@link #logDamage}.
+     * Reports that the log is corrupt, see {@link #logCorruption}.
      *
      * @throws IOException if no other server has its data
      */
@@ -416,7 +416,7 @@ public final class StoreCondition implements OwnData {
                     damaged);
         }
         LOG.error("the store of this server is damaged: {}", damaged.getMessage());
-        logDamage = Optional.of(String.valueOf(damaged.getMessage()));
+        logCorruption = Optional.of(String.valueOf(damaged.getMessage()));
     }
 
     /** Returns the damage that is known. */
