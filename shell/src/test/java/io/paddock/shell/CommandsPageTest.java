@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,9 +41,15 @@ final class CommandsPageTest {
             `help COMMAND`, `COMMAND --help` and `COMMAND -?` print the help from which this page is generated. \
             Brackets mark optional words. An option's value follows a space or `=`. Put `--` before an argument \
             that begins with a dash. A command *for operators* needs Paddock and \
-            [operator privileges](../operate/security.md#operators).
+            [operator privileges](permissions.md#operators).
 
             """;
+
+    /** The commands that get one line instead of their help, with that line. */
+    private static final Map<String, String> ALIASES = Map.of(
+            "exit", "Another name for [`quit`](#quit).",
+            "ls2", "The old name of [`ls -s`](#ls).",
+            "rmr", "The old name of [`deleteall`](#deleteall).");
 
     private final StringBuilder page = new StringBuilder(INTRODUCTION);
 
@@ -82,6 +89,10 @@ final class CommandsPageTest {
     }
 
     private void addCommand(String name) {
+        if (ALIASES.containsKey(name)) {
+            page.append("\n### " + name + "\n\n" + ALIASES.get(name) + "\n");
+            return;
+        }
         Syntax syntax = CommandTable.find(name).orElseThrow().syntax();
         CommandSpec spec = syntax.spec();
         page.append("\n### " + name + "\n\n" + markdown(syntax.summary()) + "\n\n    " + usage(spec) + "\n");
@@ -166,10 +177,10 @@ final class CommandsPageTest {
             case CLIENTS ->
                 "See [Manage clients](../operate/manage-clients.md) and [Health and load](../operate/diagnose.md).";
             case ENSEMBLE ->
-                "See [Run and resize an ensemble](../operate/ensembles.md#shell-commands), [Health and"
+                "See [Run an ensemble](../operate/ensembles.md#shell-commands), [Health and"
                         + " load](../operate/diagnose.md) and [Upgrades](../operate/upgrades.md).";
             case SHELL -> "Most of these matter only at the prompt, or in a script with several commands.";
-            case DEPRECATED -> "`ls2` is the old name of `ls -s`, and `rmr` that of `deleteall`.";
+            case DEPRECATED -> "These remain for existing scripts.";
         };
     }
 }
