@@ -330,6 +330,27 @@ class SlipsTest {
         assertThat(printed.text()).contains("unknown").doesNotContain("holds");
     }
 
+    /** Each command has other znodes that it could change. */
+    @ParameterizedTest
+    @CsvSource({
+        "cdrwa, acl remove /ann world:anyone --yes, would have no entry left",
+        "cdrw, acl add /ann ip:10.0.0.1 r --yes, no admin permission on /ann/other",
+        "cdwa, acl add /ann ip:10.0.0.1 r --yes, Insufficient permission : /ann/other"
+    })
+    void aclChangesNoZnodeUnlessItCanChangeAll(String permissions, String line, String reason) throws Exception {
+        assertThat(run(false, "setAcl", "-R", "/ann", "world:anyone:cdrwa,ip:10.0.0.2:r"))
+                .isEqualTo(ExitStatus.DONE);
+        assertThat(run(false, "setAcl", "/ann/other", "world:anyone:" + permissions))
+                .isEqualTo(ExitStatus.DONE);
+
+        assertThat(run(false, line.split(" ", -1))).isNotEqualTo(ExitStatus.DONE);
+
+        assertThat(printed.text()).contains(reason);
+        for (String path : List.of("/ann", "/ann/app", "/ann/app/port", "/ann/port")) {
+            assertThat(bob.exists(root + path, false).getAversion()).as(path).isOne();
+        }
+    }
+
     /** A person declines every question. */
     private ExitStatus run(boolean isAttended, String... words) {
         printed = new Transcript();

@@ -157,6 +157,21 @@ final class EnsembleCommandsTest {
     }
 
     @Test
+    void anUnlistedOperatorCannotUseUpTheLimitOfTheSuperUser() throws Exception {
+        try (AdminEnsemble ensemble = new AdminEnsemble(EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
+                .withConfig("admin.rateLimiterIntervalInMS", "2000000000"))) {
+            ensemble.start();
+
+            assertThat(send(ensemble.request(1, "snapshot", "ip")).join().statusCode())
+                    .isEqualTo(200);
+
+            json(429, send(ensemble.request(1, "snapshot", "ip")).join());
+            assertThat(ensemble.snapshot(1)).isNotEmpty();
+        }
+    }
+
+    @Test
     void anOpenTreeMakesNoOperatorIfThePortsNameDifferentHosts() throws Exception {
         try (AdminEnsemble ensemble = new AdminEnsemble(
                 EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded().withConfig("clientPortAddress", "localhost"))) {
