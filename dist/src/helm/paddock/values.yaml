@@ -76,6 +76,12 @@ operators:
     secretName: ""
     key: password
 
+# Grants subtrees to identities; see docs/operate/tenants.md. The servers follow changes of the secret without a restart.
+accessRules:
+  # A secret with the file of rules.
+  secretName: ""
+  key: access.rules
+
 backups:
   enabled: false
   intervalHours: 24

@@ -84,6 +84,9 @@ sslQuorumReloadCertFiles=true
 {{- with .Values.operators.identities }}
 paddock.operators={{ join ", " . }}
 {{- end }}
+{{- if (.Values.accessRules).secretName }}
+paddock.accessRules=/access-rules/access.rules
+{{- end }}
 {{- if .Values.backups.enabled }}
 paddock.backupIntervalHours={{ int .Values.backups.intervalHours }}
 paddock.backupsKept={{ int .Values.backups.kept }}

@@ -195,6 +195,10 @@ spec:
             - name: super-user
               mountPath: /super-user
             {{- end }}
+            {{- if (.Values.accessRules).secretName }}
+            - name: access-rules
+              mountPath: /access-rules
+            {{- end }}
             {{- if .Values.backups.existingClaim }}
             - name: backups
               mountPath: /backups
@@ -226,6 +230,14 @@ spec:
             items:
               - key: {{ $.Values.operators.superUser.key | quote }}
                 path: password
+        {{- end }}
+        {{- with (.Values.accessRules).secretName }}
+        - name: access-rules
+          secret:
+            secretName: {{ . | quote }}
+            items:
+              - key: {{ default "access.rules" $.Values.accessRules.key | quote }}
+                path: access.rules
         {{- end }}
         {{- with .Values.backups.existingClaim }}
         - name: backups

@@ -31,3 +31,11 @@ metadata:
   labels: {app.kubernetes.io/managed-by: Helm}
   annotations: {meta.helm.sh/release-name: zk, meta.helm.sh/release-namespace: daily}
 data: {zoo.cfg: earlier}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: tenants}
+stringData:
+  rules: |
+    ip:0.0.0.0/0  /  cdrwa
+    ip:::/0       /  cdrwa

@@ -213,6 +213,7 @@ public final class PaddockServer implements AutoCloseable {
     private Ports openOperatorPorts() throws IOException {
         List<ClientPort> clients = ClientPorts.of(config.clientPort(), keys, threads.handshakes());
         AccessPolicy access = AccessPolicyFactory.policy(config, statistics).withSecret(operatorLogins);
+        access.rules().logRules();
         ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, EnvironmentListing::ofThisProcess);
         OperatorPorts operators = new OperatorPorts(config, words, threads.loops(), threads.handshakes());
         scope.own(Part.OPERATOR_PORTS, operators::close);
@@ -291,6 +292,7 @@ public final class PaddockServer implements AutoCloseable {
                 published,
                 replicated.connections(),
                 replicated.changes(),
+                ports.access().rules(),
                 threads.rights(),
                 fatal);
         scope.own(Part.OPERATOR_SERVICES, services::close);
@@ -426,6 +428,7 @@ public final class PaddockServer implements AutoCloseable {
                 replicated.ensemble(),
                 new ServiceLevel(config, replication.leadership(), membership.admission(), gate, store::isBehind));
         tasks.forFiles(keys, operatorLogins, listeners.secret(), ports.operators());
+        tasks.forAccessRules(gate);
         tasks.forOperators(listeners.services(), overview, figures, gate);
         DivergenceDetector divergence = new DivergenceDetector(
                 membership.id(),

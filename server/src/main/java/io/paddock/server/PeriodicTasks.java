@@ -92,6 +92,13 @@ record PeriodicTasks(ServerConfig config, ServerTimer timer, ServerThreads threa
         optional("discard unused backups and uploads", UNUSED_MS, threads.operations(), services::discardUnused);
     }
 
+    /** Adds the task of a server with access rules. */
+    void forAccessRules(ServerGate gate) {
+        if (gate.access().rules().isOn()) {
+            optional("follow the file with the access rules", SECOND_MS, threads.files(), gate::followRules);
+        }
+    }
+
     /** Adds the tasks that wait for files and ports. */
     void forFiles(KeyFiles keys, OperatorLogins logins, SecretFile secret, OperatorPorts ports) {
         Executor files = threads.files();

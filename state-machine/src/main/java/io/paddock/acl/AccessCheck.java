@@ -38,6 +38,15 @@ public final class AccessCheck {
         return true;
     }
 
+    /** Returns the permissions that {@code acl} grants. */
+    public static int granted(Acl acl, List<Identity> identities) {
+        int granted = 0;
+        for (int permission = Permission.READ; permission <= Permission.ADMIN; permission <<= 1) {
+            granted |= allows(acl, permission, identities) ? permission : 0;
+        }
+        return granted;
+    }
+
     private static boolean isSuper(List<Identity> identities) {
         for (int i = 0; i < identities.size(); i++) {
             if (identities.get(i).scheme().equals(AclScheme.SUPER)) {

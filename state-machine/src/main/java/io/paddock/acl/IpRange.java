@@ -33,6 +33,23 @@ public final class IpRange {
         return bits != NO_BITS && hasSamePrefix(range, address, bits);
     }
 
+    /**
+     * Returns a text that begins with that of each range that contains this address or range. It is empty for an invalid
+     * one.
+     */
+    public static String prefixOf(String expression) {
+        if (!isLegal(expression)) {
+            return "";
+        }
+        byte[] address = addressOf(expression);
+        int bits = prefixBitsOf(expression, address.length * Byte.SIZE);
+        StringBuilder text = new StringBuilder(address.length == IPV4_BYTES ? "4" : "6");
+        for (int bit = 0; bit < bits; bit++) {
+            text.append((address[bit / Byte.SIZE] >> (Byte.SIZE - 1 - bit % Byte.SIZE)) & 1);
+        }
+        return text.toString();
+    }
+
     private static boolean hasSamePrefix(byte[] one, byte[] other, int bits) {
         int whole = bits / Byte.SIZE;
         for (int i = 0; i < whole; i++) {

@@ -3,6 +3,7 @@ package io.paddock.server.admin;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.raft.FatalHandler;
+import io.paddock.server.admin.clients.AccessReport;
 import io.paddock.server.admin.clients.LimitChanges;
 import io.paddock.server.admin.clients.LimitLoader;
 import io.paddock.server.admin.clients.LimitReport;
@@ -49,6 +50,7 @@ import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.protocol.DescribeLoad;
 import io.paddock.server.ensemble.protocol.DescribePurge;
 import io.paddock.server.ensemble.protocol.ListBackups;
+import io.paddock.server.ensemble.protocol.ListDenials;
 import io.paddock.server.ensemble.protocol.VerifyUpload;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.ensemble.replica.PublishedTree;
@@ -67,6 +69,7 @@ import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.wire.ReservedRequest;
+import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.Backups;
 import io.paddock.server.storage.backup.Series;
@@ -102,6 +105,7 @@ public final class OperatorServices implements AutoCloseable {
     private final PastReadings past;
     private final DiskGuard disks;
     private final OperatorRights rights;
+    private final AccessControl rules;
     private final EarlierOperatorRule earlierRule;
     private final DataDirectory data;
 
@@ -138,10 +142,12 @@ public final class OperatorServices implements AutoCloseable {
             PublishedState published,
             ConnectionTable connections,
             Optional<ChangeFeed> changes,
+            AccessControl rules,
             Executor scans,
             FatalHandler fatal)
             throws IOException {
         this.data = DataDirectory.of(config);
+        this.rules = rules;
         this.earlierRule =
                 new EarlierOperatorRule(data, () -> published.machine().metadata(), replication.proposer());
         this.id = membership.id();
@@ -171,7 +177,7 @@ public final class OperatorServices implements AutoCloseable {
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
         this.measuring = OnDemandThreads.atMost(1, new NamedThreads("statistics", fatal));
         this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
-        this.rights = new OperatorRights(config.operators(), earlierRule::applies, published, scans);
+        this.rights = new OperatorRights(config.operators(), earlierRule::applies, published, rules, scans);
         this.snapshots = new BackupReading(
                 () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
         this.backups = Backups.schedule(
@@ -273,6 +279,10 @@ public final class OperatorServices implements AutoCloseable {
             case REMOVE_LIMIT -> (wanted, sender) -> Answer.of(limiting.remove(wanted.argument()));
             case LIMITS -> (wanted, sender) -> reading(all -> all.limits().get().lines());
             case SESSIONS -> (wanted, sender) -> sessions(wanted.argument());
+            case DENIALS ->
+                (wanted, sender) ->
+                        reading(all -> AccessReport.denials(all.inquiries().askAll(new ListDenials())));
+            case ACCESS -> (wanted, sender) -> new AccessReport(rules).grants(wanted.argument(), sender);
             case MOVE_LEADER -> (wanted, sender) -> Answer.of(leadership.run(wanted.argument()));
             case BACKUP ->
                 (wanted, sender) -> {
@@ -365,7 +375,8 @@ public final class OperatorServices implements AutoCloseable {
                 backups,
                 version -> replication.trial().verdictOn(version, restores),
                 load::describe,
-                disks.purge()::describe);
+                disks.purge()::describe,
+                new AccessReport(rules)::own);
         Inquiries inquiries = new Inquiries(id, status, own, peers);
         HealthMonitor health = new HealthMonitor(
                 members,
@@ -375,7 +386,7 @@ public final class OperatorServices implements AutoCloseable {
                 () -> connections.activeLimits().size(),
                 rights);
         LoadReports reports =
-                new LoadReports(() -> inquiries.askAll(new DescribeLoad()), new ZnodePermissions(published));
+                new LoadReports(() -> inquiries.askAll(new DescribeLoad()), new ZnodePermissions(published, rules));
         overview = Optional.of(new Overview(
                 members,
                 sessions,

@@ -8,6 +8,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.paddock.budget.MemoryBudget;
+import io.paddock.outcome.Change;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.pipeline.ClientLink;
@@ -131,6 +132,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private RequestMemory memory;
     private FlowControl flow;
     private LimitCheck limit;
+    private Optional<GrantCheck> grants = Optional.empty();
     private LeaseCheck lease;
     private SilenceCheck silence;
     private boolean isReadOnly;
@@ -202,6 +204,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         lease = new LeaseCheck(gate.lease(), tasks, this::flush, this::close);
         silence = new SilenceCheck(pipeline, flow, tasks, refusals);
         proof = new ClientAuthentication(gate.access(), pipeline, address);
+        if (gate.access().rules().isOn()) {
+            grants = Optional.of(new GrantCheck(gate, pipeline, tasks, refusals, arrived::add));
+        }
         Optional<Refusal> refusal = gate.admit(this);
         if (refusal.isPresent()) {
             gate.statistics().count(Counter.CONNECTION_REJECTED);
@@ -568,6 +573,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             case NOT_YET -> tasks.later(RETRY_MS, this::tryHandshake);
             case REFUSED -> refusals.endFor(trying.cause(), trying.refusal());
             case ASKED -> {
+                grants.ifPresent(check -> check.asked(trying.isNew()));
                 handshake = Optional.empty();
                 trying.countPlain(isSecure, remoteAddress());
             }
@@ -584,6 +590,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void opened() {
         if (state == State.WAITING) {
             become(State.OPEN, "the wait is over");
+            grants.ifPresent(GrantCheck::review);
             work();
         }
     }
@@ -596,7 +603,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         int bytes = frame.readableBytes();
         long xid = dialect.readXid(frame);
         OpCode code = OpCode.of(frame.readInt());
-        Call call = gate.rules().applyTo(dialect.read(code, frame));
+        Call permitted = gate.rules().applyTo(dialect.read(code, frame));
+        Call call = grants.isPresent() ? grants.get().applyTo(code, permitted) : permitted;
         boolean isProof = code == OpCode.AUTH || code == OpCode.SASL;
         if (isProof && call.kind() == Call.Kind.REFUSED) {
             close("a malformed request with opcode " + code.number());
@@ -640,6 +648,22 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             refusals.log(Refusal.AUTHENTICATION, Refusal.AUTHENTICATION.text(conclusion.reason()));
             become(State.DRAINING, "the authentication has failed");
         }
+        grants.ifPresent(GrantCheck::review);
+    }
+
+    /** Applies new access rules. Thread-safe. */
+    void rulesChanged() {
+        tasks.execute(() -> {
+            if (state == State.OPEN) {
+                grants.ifPresent(GrantCheck::review);
+                flush();
+            }
+        });
+    }
+
+    @Override
+    public boolean mayHear(Change change) {
+        return grants.isEmpty() || grants.get().mayHear(change);
     }
 
     @Override
@@ -683,6 +707,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     void sendAway(String reason, boolean keepsReader) {
         context.executor().execute(() -> {
             if (state != State.FRESH && !(keepsReader && isReadOnly)) {
+                grants.ifPresent(GrantCheck::sentAway);
                 endAfterFlush(reason);
             }
         });
@@ -692,6 +717,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     void endLapsed() {
         context.executor().execute(() -> {
             if (state != State.FRESH && !isReadOnly && !isFourLetterCommand) {
+                grants.ifPresent(GrantCheck::sentAway);
                 close(LeaseCheck.LAPSED);
             }
         });
@@ -756,6 +782,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         gate.leave(this);
         pipeline.close(traffic.throttler().outliving(arrived));
         arrived.clear();
+        grants.ifPresent(GrantCheck::closed);
         share.close();
         large.close();
     }

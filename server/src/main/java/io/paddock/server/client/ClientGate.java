@@ -60,6 +60,9 @@ public interface ClientGate {
     /** Returns how clients can and must authenticate. */
     AccessPolicy access();
 
+    /** Returns what this server keeps for clients that lack a grant. */
+    UngrantedClients ungranted();
+
     /** Returns the throttles. */
     Traffic traffic();
 

@@ -120,7 +120,10 @@ public final class RequestThrottler {
     }
 
     private static boolean isThrottlable(OpCode code) {
-        return code != OpCode.PING && code != OpCode.CLOSE_SESSION && code != OpCode.CREATE_SESSION;
+        return code != OpCode.PING
+                && code != OpCode.AUTH
+                && code != OpCode.CLOSE_SESSION
+                && code != OpCode.CREATE_SESSION;
     }
 
     private static long ageMs(PendingRequest request, long nowNanos) {

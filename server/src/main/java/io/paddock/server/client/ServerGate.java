@@ -52,6 +52,7 @@ public final class ServerGate implements ClientGate {
     private final AtomicLong lastConnection;
     private final ConnectionTable connections;
     private final AccessPolicy access;
+    private final UngrantedClients ungranted;
     private final Traffic traffic;
     private final RequestRules rules;
     private final RequestRules readOnlyRules;
@@ -84,6 +85,7 @@ public final class ServerGate implements ClientGate {
             MemoryBudget budget,
             FourLetterThreads fourLetterThreads) {
         this.access = access;
+        this.ungranted = new UngrantedClients(budget);
         this.fourLetterThreads = fourLetterThreads;
         this.config = config;
         this.path = path;
@@ -146,6 +148,19 @@ public final class ServerGate implements ClientGate {
     /** Logs recent refusals and delays. The timer's thread. */
     public void logRefusals() {
         memoryRefusals.run(System.nanoTime());
+    }
+
+    /** Follows the file with the access rules. Waits for the disk; for one thread at a time. */
+    public void followRules() {
+        if (access.rules().follow()) {
+            ungranted.unbarAll();
+            connections.all().forEach(ClientConnection::rulesChanged);
+        }
+    }
+
+    @Override
+    public UngrantedClients ungranted() {
+        return ungranted;
     }
 
     /** The clients that are connected. */

@@ -1,5 +1,6 @@
 package io.paddock.server.config;
 
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
  * @param x509SuperUser {@code X509AuthenticationProvider.superUser}: the certificate's name with all rights
  * @param ensembleNames {@code ensembleAuthName}: names a client may expect of the ensemble
  * @param providedSchemes the schemes of ZooKeeper's own providers that {@code authProvider.*} names
+ * @param rulesFile {@code paddock.accessRules}
+ * @param hasJavaTrustStore whether {@code -Djavax.net.ssl.trustStore} replaces the public CAs that Java trusts
  */
 public record AuthSettings(
         String superDigest,
@@ -47,7 +50,10 @@ public record AuthSettings(
         String saslEverybody,
         String x509SuperUser,
         List<String> ensembleNames,
-        Set<String> providedSchemes) {
+        Set<String> providedSchemes,
+        Optional<Path> rulesFile,
+        boolean hasJavaTrustStore) {
+    static final String ACCESS_RULES = "paddock.accessRules";
 
     private static final List<String> SCHEMES = List.of("digest", "ip", "sasl", "x509", "world");
     private static final String PROVIDERS = "org.apache.zookeeper.server.auth.";
@@ -70,7 +76,7 @@ public record AuthSettings(
         providedSchemes = Set.copyOf(providedSchemes);
     }
 
-    static AuthSettings from(SettingSource source, String jaasFile) throws ConfigException {
+    static AuthSettings from(SettingSource source, String jaasFile, boolean hasJavaTrustStore) throws ConfigException {
         String digestAlgorithm = digestAlgorithm(source);
         return new AuthSettings(
                 superDigest(source, digestAlgorithm),
@@ -87,7 +93,25 @@ public record AuthSettings(
                 source.text("letAnySaslUserDoX"),
                 source.text("X509AuthenticationProvider.superUser"),
                 SettingValues.names(source.text("ensembleAuthName")),
-                providedSchemes(source));
+                providedSchemes(source),
+                rulesFile(source),
+                hasJavaTrustStore);
+    }
+
+    /** An empty value is rejected: a template whose variable is not set must not open the ensemble. */
+    private static Optional<Path> rulesFile(SettingSource source) throws ConfigException {
+        Optional<SettingSource.Setting> setting = source.find(ACCESS_RULES);
+        if (setting.isPresent() && setting.get().plain().isEmpty()) {
+            throw SettingSource.wrong(setting.get(), "expected the file with the access rules");
+        }
+        return setting.isPresent() ? Optional.of(source.path(setting.get())) : Optional.empty();
+    }
+
+    /** Returns whether anybody can get an identity of the scheme x509, with a certificate of any public CA. */
+    public boolean trustsAnyCa(TlsSettings tls) {
+        return tls.clientAuth() != TlsSettings.ClientAuth.NONE
+                && tls.trustStore().isNone()
+                && !hasJavaTrustStore;
     }
 
     /** ZooKeeper 3.9.5 enforces ACLs with every other spelling, so a lenient reading would open a protected tree. */
@@ -199,6 +223,7 @@ public record AuthSettings(
                 + ", saslSuperPassword="
                 + Secrets.redact(saslSuperPassword) + ", superUsers=" + superUsers + ", saslEverybody=" + saslEverybody
                 + ", x509SuperUser=" + x509SuperUser
-                + ", ensembleNames=" + ensembleNames + ", providedSchemes=" + providedSchemes + "]";
+                + ", ensembleNames=" + ensembleNames + ", providedSchemes=" + providedSchemes + ", rulesFile="
+                + rulesFile + "]";
     }
 }

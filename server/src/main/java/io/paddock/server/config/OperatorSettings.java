@@ -1,17 +1,15 @@
 package io.paddock.server.config;
 
-import io.paddock.acl.Acl;
 import io.paddock.acl.AclEntry;
-import io.paddock.acl.AclFixup;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.DigestIds;
+import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.server.config.SettingSource.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import javax.security.auth.x500.X500Principal;
 
 /**
  * The operators of a server, and the requests that are switched off for them.
@@ -26,12 +24,9 @@ public record OperatorSettings(
 
     static final String OPERATORS = "paddock.operators";
 
-    private static final List<String> SCHEMES = List.of(AclScheme.DIGEST, AclScheme.SASL, AclScheme.X509, AclScheme.IP);
-    private static final String BLANKS = ",;\\s\\h";
     /** The subject of a certificate contains commas and blanks, so only the next scheme ends an identity. */
-    private static final Pattern SEPARATOR = Pattern.compile("[" + BLANKS + "]+(?=[a-zA-Z][a-zA-Z0-9]*:|$)");
-
-    private static final Pattern WORD = Pattern.compile("[^" + BLANKS + "]+");
+    private static final Pattern SEPARATOR =
+            Pattern.compile("[" + IdentitySyntax.BLANKS + "]+(?=[a-zA-Z][a-zA-Z0-9]*:|$)");
 
     /** Copies the list. */
     public OperatorSettings {
@@ -54,40 +49,18 @@ public record OperatorSettings(
         for (String identity : SEPARATOR.splitAsStream(setting.plain()).toList()) {
             String[] parts = identity.split(":", 2);
             String place = "identity " + (listed.size() + 1);
-            if (parts.length < 2 || !SCHEMES.contains(parts[0])) {
+            if (parts.length < 2 || !IdentitySyntax.SCHEMES.contains(parts[0])) {
                 throw SettingSource.wrong(setting, "expected " + place + " to begin with digest:, sasl:, x509: or ip:");
             }
-            if (!isLegal(parts[0], parts[1], digestAlgorithm)) {
-                throw SettingSource.wrong(setting, "expected " + place + " to have the form " + formOf(parts[0]));
-            }
-            String id = parts[0].equals(AclScheme.X509) ? new X500Principal(parts[1]).getName() : parts[1];
-            listed.add(new AclEntry(Permission.ALL, parts[0], id));
+            Identity named = IdentitySyntax.parse(parts[0], parts[1], digestAlgorithm)
+                    .orElseThrow(() -> SettingSource.wrong(
+                            setting, "expected " + place + " to have the form " + IdentitySyntax.formOf(parts[0])));
+            listed.add(new AclEntry(Permission.ALL, named.scheme(), named.id()));
         }
         if (listed.isEmpty()) {
             throw SettingSource.wrong(setting, "expected at least one identity, such as sasl:admin");
         }
         return listed;
-    }
-
-    private static boolean isLegal(String scheme, String id, String digestAlgorithm) {
-        Acl acl = AclFixup.fixUp(List.of(new AclEntry(Permission.ALL, scheme, id)), List.of());
-        if (acl.isEmpty() || id.isEmpty()) {
-            return false;
-        }
-        return switch (scheme) {
-            case AclScheme.DIGEST -> AuthSettings.isDigest(id.substring(id.indexOf(':') + 1), digestAlgorithm);
-            case AclScheme.SASL -> WORD.matcher(id).matches();
-            default -> true;
-        };
-    }
-
-    private static String formOf(String scheme) {
-        return switch (scheme) {
-            case AclScheme.DIGEST -> "digest:USER:HASH, with the base64 digest of USER:PASSWORD as in an ACL";
-            case AclScheme.SASL -> "sasl:NAME";
-            case AclScheme.X509 -> "x509:CN=NAME,O=ORGANISATION";
-            default -> "ip:10.0.0.7 or ip:10.0.0.0/24";
-        };
     }
 
     /** Returns a copy with {@code paddock.operators=acls}. */

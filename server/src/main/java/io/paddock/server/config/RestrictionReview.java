@@ -23,6 +23,7 @@ final class RestrictionReview {
             Map.entry("admin.restore.enabled", "true"),
             Map.entry("admin.snapshot.enabled", "true"),
             Map.entry(ENFORCE, "false"),
+            Map.entry(AuthSettings.ACCESS_RULES, ""),
             Map.entry(OperatorSettings.OPERATORS, ""),
             Map.entry("quorum.auth.enableSasl", "false"),
             Map.entry("quorum.auth.learnerRequireSasl", "false"),
@@ -129,10 +130,7 @@ final class RestrictionReview {
      * gives clients no identity in that case.
      */
     private void checkTrust() throws ConfigException {
-        TlsSettings tls = config.clientPort().tls();
-        if (tls.clientAuth() == TlsSettings.ClientAuth.NONE
-                || !tls.trustStore().isNone()
-                || systemProperties.containsKey("javax.net.ssl.trustStore")) {
+        if (!config.auth().trustsAnyCa(config.clientPort().tls())) {
             return;
         }
         String expected = "certificates of every public authority would be trusted: expected"

@@ -82,8 +82,10 @@ public final class ZooCfgParser {
         if (clientPort.listen().isNone() && clientPort.secureListen().isNone()) {
             throw noClientPort();
         }
-        AuthSettings auth =
-                AuthSettings.from(source, environment.systemProperties().getOrDefault(JAAS_FILE, ""));
+        AuthSettings auth = AuthSettings.from(
+                source,
+                environment.systemProperties().getOrDefault(JAAS_FILE, ""),
+                environment.systemProperties().containsKey("javax.net.ssl.trustStore"));
         AdminSettings admin = AdminSettings.from(source, environment);
         ServerConfig config = new ServerConfig(
                 clientPort,

@@ -4,6 +4,8 @@ import java.util.Locale;
 
 /** Counters in {@code mntr}. The key is the name in lower case. */
 public enum Counter {
+    /** Requests and events that lacked a grant, also in trial mode. */
+    ACCESS_RULE_DENIALS,
     /** Lines of the audit log that were dropped because its disk or pipe did not take them in time. */
     AUDIT_LINES_DROPPED,
     /** Times a client failed to authenticate. */

@@ -61,6 +61,11 @@ public final class ServerExtension {
         }
     }
 
+    /** Returns whether the server has access rules. */
+    public static boolean hasAccessRules(ZooKeeper client) throws KeeperException, InterruptedException {
+        return of(client, "access.rules").isPresent();
+    }
+
     /** Returns the values in lines {@code key=value}, or nothing for no data. */
     public static Map<String, String> values(byte[] linesOrNull) {
         Map<String, String> values = new TreeMap<>();

@@ -59,6 +59,7 @@ final class HealthCheck {
         problems.addAll(admission.problems(now));
         problems.addAll(raft.replacedLeaders());
         upgrade(servers, format).ifPresent(problems::add);
+        problems.addAll(AccessRulesCheck.of(servers));
         backups(servers).ifPresent(problems::add);
         staleFiles(servers).ifPresent(problems::add);
         String summary = isServing && quorum.hasGroups() && voters > 1 && spare >= 0

@@ -25,6 +25,9 @@ public final class Features {
     public static SortedMap<String, String> of(
             ServerConfig config, int id, PublishedState state, boolean hasChanges, PastKeeper past) {
         SortedMap<String, String> features = new TreeMap<>();
+        if (config.auth().rulesFile().isPresent()) {
+            features.put("access.rules", "true");
+        }
         features.put("changes", String.valueOf(hasChanges));
         features.put("children.page.bytes", String.valueOf(ChildPages.BYTES_MAX));
         long clusterId = state.machine().metadata().clusterId();

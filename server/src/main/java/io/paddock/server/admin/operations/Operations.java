@@ -15,6 +15,7 @@ import io.paddock.server.request.wire.ReservedRequest;
 import io.paddock.store.StoreException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -29,6 +30,8 @@ import org.slf4j.LoggerFactory;
 public final class Operations implements OperatorActions {
 
     private static final Logger LOG = LoggerFactory.getLogger(Operations.class);
+    private static final Set<ReservedRequest> DEPEND_ON_RIGHTS =
+            Set.of(ReservedRequest.RIGHTS, ReservedRequest.TOP, ReservedRequest.ACCESS);
 
     /**
      * The threads that run requests.
@@ -88,7 +91,7 @@ public final class Operations implements OperatorActions {
     public void run(Call.Operate wanted, long session, List<Identity> identities, Consumer<Next> then) {
         if (wanted.request().isForOperators()) {
             rights.accept(identities, sender -> worker.execute(() -> then.accept(runAudited(wanted, session, sender))));
-        } else if (wanted.request() == ReservedRequest.RIGHTS || wanted.request() == ReservedRequest.TOP) {
+        } else if (DEPEND_ON_RIGHTS.contains(wanted.request())) {
             rights.accept(identities, sender -> worker.execute(() -> then.accept(run(wanted, sender))));
         } else {
             Executor thread = wanted.request() == ReservedRequest.HEALTH ? health : worker;
@@ -127,6 +130,8 @@ public final class Operations implements OperatorActions {
                     REMOVE_LIMIT,
                     LIMITS,
                     SESSIONS,
+                    DENIALS,
+                    ACCESS,
                     MOVE_LEADER,
                     REMOVE_RESERVED,
                     LAST_RESTORE,

@@ -3,7 +3,6 @@ package io.paddock.server.admin.operations;
 import io.netty.util.NetUtil;
 import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Acl;
-import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
 import io.paddock.clients.OperatorSecret;
 import io.paddock.server.admin.operations.Sender.Rights;
@@ -13,6 +12,7 @@ import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.state.TreeGrants;
 import io.paddock.server.request.state.TreeGrants.Grant;
 import io.paddock.server.security.auth.AccessPolicy;
+import io.paddock.server.security.rules.AccessControl;
 import io.paddock.store.FrozenTree;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
@@ -52,6 +52,7 @@ public final class OperatorRights {
     private final OperatorSettings settings;
     private final BooleanSupplier hasEarlierRule;
     private final Acl listed;
+    private final AccessControl rules;
     private final PublishedState state;
     private final Executor scans;
     /** The identities whose last scan has passed, the oldest first. A client with further ones passes too. */
@@ -64,7 +65,12 @@ public final class OperatorRights {
      * @param scans has one thread
      */
     public OperatorRights(
-            OperatorSettings settings, BooleanSupplier hasEarlierRule, PublishedState state, Executor scans) {
+            OperatorSettings settings,
+            BooleanSupplier hasEarlierRule,
+            PublishedState state,
+            AccessControl rules,
+            Executor scans) {
+        this.rules = rules;
         this.settings = settings;
         this.hasEarlierRule = hasEarlierRule;
         this.listed = new Acl(settings.listed());
@@ -75,7 +81,7 @@ public final class OperatorRights {
     /** Determines the rights of a client. Does not block; {@code then} may run at once or in another thread. */
     public void check(List<Identity> identities, Consumer<Sender> then) {
         Rights named = byConfiguration(identities);
-        if (named != Rights.NONE || !listed.isEmpty()) {
+        if (named != Rights.NONE || !listed.isEmpty() || !rules.of(identities).mayBeOperator()) {
             then.accept(Sender.of(identities, named));
         } else {
             scans.execute(() -> then.accept(byAcls(identities)));
@@ -101,17 +107,18 @@ public final class OperatorRights {
 
     /** Describes the operators of this server in a sentence. */
     public String describe() {
-        return (isOpenSinceUpgrade() ? settings.byAcls() : settings).describe();
+        String byAcls = (isOpenSinceUpgrade() ? settings.byAcls() : settings).describe();
+        return listed.isEmpty() && rules.isOn() ? byAcls + " Access rules must grant such a client all of /." : byAcls;
     }
 
     private Rights byConfiguration(List<Identity> identities) {
+        if (identities.stream().anyMatch(AccessPolicy::isSuper)) {
+            return Rights.SUPER;
+        }
         // With skipACL, every client has an identity that passes all ACLs. It does not name anybody.
         List<Identity> proven = identities.stream()
                 .filter(identity -> !identity.equals(AccessPolicy.UNCHECKED))
                 .toList();
-        if (proven.stream().anyMatch(identity -> identity.scheme().equals(AclScheme.SUPER))) {
-            return Rights.SUPER;
-        }
         return !listed.isEmpty() && AccessCheck.allowsEverything(listed, proven) ? Rights.LISTED : Rights.NONE;
     }
 

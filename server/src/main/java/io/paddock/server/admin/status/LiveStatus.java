@@ -29,6 +29,8 @@ import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.AccessRules;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.Backups;
@@ -457,6 +459,7 @@ public final class LiveStatus implements ServerStatus {
         io.paddock.raft.RaftStatus status = raft.status();
         Map<Stat, Long> numbers = new EnumMap<>(certificateGauges(keys, Instant.now()));
         ObjLongConsumer<Stat> gauge = numbers::put;
+        measureRules(gate.access().rules(), gauge);
         gauge.accept(Stat.DATA_DIR_BYTES, bytesBelow(data.root()));
         gauge.accept(Stat.DATA_DIR_FREE_BYTES, data.root().toFile().getUsableSpace());
         gauge.accept(Stat.DISK_SPARE_BYTES, gate.growth().spareBytes());
@@ -506,6 +509,15 @@ public final class LiveStatus implements ServerStatus {
         Map<Integer, Long> lags = new HashMap<>();
         status.peers().forEach(peer -> lags.put(peer.id(), status.lastIndex() - peer.matchIndex()));
         return ServerStats.of(numbers, lags);
+    }
+
+    private static void measureRules(AccessControl control, ObjLongConsumer<Stat> gauge) {
+        Optional<AccessRules> rules = control.current().map(AccessControl.Version::rules);
+        OptionalInt faultyLine = control.faultyLine();
+        rules.ifPresent(found -> gauge.accept(Stat.ACCESS_RULES_CHECKSUM, found.checksum()));
+        gauge.accept(Stat.ACCESS_RULES_ENFORCED, rules.isEmpty() || rules.get().isTrial() ? 0 : 1);
+        gauge.accept(Stat.ACCESS_RULES_FAULTY, faultyLine.isPresent() ? 1 : 0);
+        faultyLine.ifPresent(line -> gauge.accept(Stat.ACCESS_RULES_FAULTY_LINE, line));
     }
 
     static Map<Stat, Long> certificateGauges(KeyFiles keys, Instant now) {

@@ -6,6 +6,7 @@ import io.paddock.server.ensemble.protocol.DescribeLoad;
 import io.paddock.server.ensemble.protocol.DescribePurge;
 import io.paddock.server.ensemble.protocol.DescribeSession;
 import io.paddock.server.ensemble.protocol.ListBackups;
+import io.paddock.server.ensemble.protocol.ListDenials;
 import io.paddock.server.ensemble.protocol.ListWatchers;
 import io.paddock.server.ensemble.protocol.OperatorQuestion;
 import io.paddock.server.process.SystemErrors;
@@ -25,6 +26,7 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
     private final LongFunction<DryRunVerdict> dryRun;
     private final Supplier<DescribeLoad.Reply> load;
     private final Supplier<DescribePurge.Reply> purge;
+    private final Supplier<ListDenials.Reply> denials;
 
     /** @param dryRun returns this server's verdict on a version of the uploaded backup, without blocking */
     public OwnAnswers(
@@ -32,7 +34,9 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
             Backups backups,
             LongFunction<DryRunVerdict> dryRun,
             Supplier<DescribeLoad.Reply> load,
-            Supplier<DescribePurge.Reply> purge) {
+            Supplier<DescribePurge.Reply> purge,
+            Supplier<ListDenials.Reply> denials) {
+        this.denials = denials;
         this.purge = purge;
         this.overview = overview;
         this.backups = backups;
@@ -90,5 +94,10 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
     @Override
     public DescribePurge.Reply purge() {
         return purge.get();
+    }
+
+    @Override
+    public ListDenials.Reply denials() {
+        return denials.get();
     }
 }

@@ -14,6 +14,7 @@ public sealed interface OperatorQuestion<R> extends Question<R>
                 DescribeLoad,
                 ListBackups,
                 DescribePurge,
+                ListDenials,
                 VerifyUpload {
     /** A list in a reply has at most so many elements. */
     int ITEMS_MAX = 1000;
@@ -46,6 +47,9 @@ public sealed interface OperatorQuestion<R> extends Question<R>
 
         /** Answers {@link DescribePurge}. */
         DescribePurge.Reply purge();
+
+        /** Answers {@link ListDenials}. */
+        ListDenials.Reply denials();
 
         /** Answers {@link VerifyUpload}. */
         DryRunVerdict verdict(long version);

@@ -43,6 +43,7 @@ public final class QuestionCodec {
             case LIMITED -> CountLimited.parse(subject);
             case LOAD -> new DescribeLoad();
             case PURGE -> new DescribePurge();
+            case DENIALS -> new ListDenials();
             case TICKS -> ExchangeTicks.parse(subject);
             case BACKUPS -> new ListBackups();
             case RESTORE -> VerifyUpload.parse(subject);

@@ -84,6 +84,14 @@ public enum Stat {
     PURGE_PENDING("condition.purge_pending", ""),
     /** 1 while the background check for corruption cannot complete. */
     CHECK_FAILED("condition.check_failed", ""),
+    /** Is the same on servers with the same access rules. Missing without rules. */
+    ACCESS_RULES_CHECKSUM("condition.access_rules_checksum", ""),
+    /** 1 if the server has access rules, and is not in trial mode. */
+    ACCESS_RULES_ENFORCED("condition.access_rules_enforced", "access_rules_enforced"),
+    /** 1 while the last change of their file is not in force. */
+    ACCESS_RULES_FAULTY("", "access_rules_faulty"),
+    /** The line of that fault, or 0 for the file as a whole. Missing without a fault. */
+    ACCESS_RULES_FAULTY_LINE("condition.access_rules_faulty_line", ""),
     CHANGE_FEED_BYTES("", "change_feed_bytes"),
     CHANGE_FEED_OLDEST_ZXID("", "change_feed_oldest_zxid"),
     CHANGE_FEED_READERS("", "change_feed_readers"),

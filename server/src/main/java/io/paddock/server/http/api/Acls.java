@@ -27,24 +27,12 @@ import java.util.stream.Stream;
 /** Returns and changes ACLs. */
 final class Acls {
 
-    private static final Map<Integer, String> LETTERS = allLetters();
     private static final int ANY_VERSION = -1;
 
     /** The scheme auth stands for each identity of the caller, so an ACL may grow before the server checks its size. */
     private static final int ENTRIES_MAX = 1000;
 
     private Acls() {}
-
-    /** In the order in which ZooKeeper's tools show them. */
-    private static Map<Integer, String> allLetters() {
-        Map<Integer, String> letters = new LinkedHashMap<>();
-        letters.put(Permission.CREATE, "c");
-        letters.put(Permission.DELETE, "d");
-        letters.put(Permission.READ, "r");
-        letters.put(Permission.WRITE, "w");
-        letters.put(Permission.ADMIN, "a");
-        return letters;
-    }
 
     static HttpReply get(Exchange exchange) throws Failure, IOException {
         String path = exchange.path(false);
@@ -72,7 +60,13 @@ final class Acls {
                 : exchange.call(new Call.Write(new Command.SetAcl(path, given, version)))
                         .stat()
                         .aversion();
-        return reply(exchange, path, stored.entries(), changed, granted(stored, exchange.identities()));
+        return reply(
+                exchange,
+                path,
+                stored.entries(),
+                changed,
+                AccessCheck.granted(stored, exchange.identities())
+                        & exchange.access().effectiveOn(path));
     }
 
     /** Reads the field {@code acl}. */
@@ -121,9 +115,7 @@ final class Acls {
         if (!letters.matches("[cdrwa]*")) {
             throw Failure.badRequest("permissions must consist of the letters c, d, r, w and a");
         }
-        int permissions = LETTERS.keySet().stream()
-                .filter(bit -> letters.contains(LETTERS.get(bit)))
-                .reduce(0, (one, other) -> one | other);
+        int permissions = Permission.ofLetters(letters);
         boolean isDigest = scheme.equals(AclScheme.DIGEST);
         if (password.isPresent() && (!isDigest || id.isEmpty() || id.contains(":"))) {
             throw Failure.badRequest("a password needs the scheme digest, and only the name of the user in id");
@@ -151,7 +143,8 @@ final class Acls {
     /** Fails as a change of the ACL would. Returns the version that it would have afterwards. */
     static int checkChange(Exchange exchange, String path, int expected) throws Failure, IOException {
         Reply current = exchange.call(new Call.GetAcl(path));
-        if (!AccessCheck.allows(new Acl(current.acl()), Permission.ADMIN, exchange.identities())) {
+        if (!AccessCheck.allows(new Acl(current.acl()), Permission.ADMIN, exchange.identities())
+                || !exchange.access().permits(Permission.ADMIN, path)) {
             throw Failure.of(ErrorCode.NO_AUTH);
         }
         int version = current.stat().aversion();
@@ -161,25 +154,19 @@ final class Acls {
         return version + 1;
     }
 
-    /** Returns the permissions that an ACL gives to these identities. */
-    static int granted(Acl acl, List<Identity> identities) {
-        return LETTERS.keySet().stream()
-                .filter(bit -> AccessCheck.allows(acl, bit, identities))
-                .reduce(0, (one, other) -> one | other);
-    }
-
     private static HttpReply reply(Exchange exchange, String path, List<AclEntry> acl, int version, int granted)
             throws Failure {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", path);
         fields.put("acl", fields(acl));
         fields.put("version", version);
-        fields.put("granted", letters(granted));
+        fields.put("granted", Permission.letters(granted));
         fields.put(
                 "grantedOnParent",
                 ZnodePath.isRoot(path)
                         ? ""
-                        : letters(exchange.permissions(ZnodePath.parentOf(path)).orElse(0)));
+                        : Permission.letters(
+                                exchange.permissions(ZnodePath.parentOf(path)).orElse(0)));
         return Json.reply(200, fields, Map.of());
     }
 
@@ -191,13 +178,7 @@ final class Acls {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("scheme", entry.scheme());
         fields.put("id", entry.id());
-        fields.put("permissions", letters(entry.permissions()));
+        fields.put("permissions", Permission.letters(entry.permissions()));
         return fields;
-    }
-
-    private static String letters(int permissions) {
-        StringBuilder text = new StringBuilder();
-        LETTERS.forEach((bit, letter) -> text.append((permissions & bit) == 0 ? "" : letter));
-        return text.toString();
     }
 }

@@ -10,6 +10,7 @@ import io.paddock.server.security.auth.AccessPolicy;
 import io.paddock.server.security.auth.Authenticator;
 import io.paddock.server.security.auth.CertificateIdentity;
 import io.paddock.server.security.auth.Proof;
+import io.paddock.server.security.rules.AccessControl;
 import io.paddock.tree.Bytes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -107,6 +108,17 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
             identities.add(AccessPolicy.UNCHECKED);
         }
         return identities;
+    }
+
+    /** Fails if no access rule applies to the caller, which then gets no session. */
+    void requireGrant(ClientGate gate) throws Failure {
+        AccessControl rules = gate.access().rules();
+        if (rules.isOn() && !rules.of(identities(gate)).permitsAnything()) {
+            throw new Failure(
+                    Failure.LOGIN,
+                    Failure.nameOf(ErrorCode.AUTH_FAILED),
+                    "no access rule grants anything to these credentials");
+        }
     }
 
     /** Returns where the caller is. */

@@ -20,10 +20,12 @@ final class ChangeStream {
     private ChangeStream() {}
 
     static HttpReply follow(Exchange exchange) throws Failure {
-        String path = exchange.path(false);
+        String path = exchange.readablePath();
         Optional<Cursor> last = place(exchange, Parameter.LAST_EVENT_ID);
         Optional<Cursor> since = place(exchange, Parameter.SINCE);
-        BooleanSupplier hasExpired = exchange.loginEnd();
+        BooleanSupplier loginEnd = exchange.loginEnd();
+        BooleanSupplier grantEnd = exchange.grantEnd(path);
+        BooleanSupplier hasExpired = () -> loginEnd.getAsBoolean() || grantEnd.getAsBoolean();
         ChangeFeed feed = exchange.changes();
         if (!feed.isReady() || !exchange.isServing()) {
             throw unavailable();

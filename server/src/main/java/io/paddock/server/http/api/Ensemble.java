@@ -171,7 +171,7 @@ final class Ensemble {
     }
 
     static HttpReply watchers(Exchange exchange) throws Failure {
-        String path = exchange.path(false);
+        String path = exchange.readablePath();
         if ((exchange.permissions(path).orElse(Permission.READ) & Permission.READ) == 0) {
             throw Failure.of(ErrorCode.NO_AUTH);
         }

@@ -15,6 +15,8 @@ import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.Reply;
 import io.paddock.server.request.wire.RequestWriter;
+import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.ClientAccess;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.changes.Cursor;
 import io.paddock.tree.ZnodeStat;
@@ -319,7 +321,30 @@ final class Exchange implements AutoCloseable {
      * too, if the caller has sent a request before.
      */
     ChildNames.Found children(String path, String after, int limit) throws Failure {
-        return server.children().after(path, after, limit, identities());
+        return access().permits(Permission.READ, path)
+                ? server.children().after(path, after, limit, identities())
+                : new ChildNames.Found(ErrorCode.NO_AUTH, List.of(), false);
+    }
+
+    /** Returns what the access rules let the caller do now. */
+    ClientAccess access() throws Failure {
+        return server.gate().access().rules().of(identities());
+    }
+
+    /** Returns the path of the znode, if the access rules let the caller read its subtree without its session. */
+    String readablePath() throws Failure {
+        String path = path(false);
+        if (!access().permits(Permission.READ, path)) {
+            throw Failure.noGrant();
+        }
+        return path;
+    }
+
+    /** Returns a test of whether the access rules no longer let the caller read a subtree. */
+    BooleanSupplier grantEnd(String path) throws Failure {
+        AccessControl rules = server.gate().access().rules();
+        List<Identity> caller = identities();
+        return () -> !rules.of(caller).permits(Permission.READ, path);
     }
 
     /** Returns the permissions of the caller on a znode, or nothing if it does not exist. */
@@ -332,9 +357,12 @@ final class Exchange implements AutoCloseable {
         return (server.permissions().of(path, List.of()).orElse(0) & Permission.READ) != 0;
     }
 
-    /** Returns the stat of a znode with its kind, regardless of its ACL, or nothing if it does not exist. */
+    /** Returns the stat of a znode with its kind, regardless of its ACL, or nothing if it does not exist or the access rules hide it. */
     Optional<ZnodeStat> storedStat(String path) {
-        return server.permissions().stat(path);
+        ClientAccess access = server.gate().access().rules().of(identities.orElseThrow());
+        return access.isEnforced() && !access.seesStatOf(path)
+                ? Optional.empty()
+                : server.permissions().stat(path);
     }
 
     /** Returns the recorded changes. */

@@ -67,7 +67,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 changes,
                 overview,
                 new ChildNames(state),
-                new ZnodePermissions(state),
+                new ZnodePermissions(state, gate.access().rules()),
                 new Subtrees(state),
                 new Semaphore(
                         (int) Math.max(1, Math.min(THREADS, Runtime.getRuntime().maxMemory() / HEAP_OF_A_LONG_REPLY)),
@@ -99,6 +99,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 Route route = routes.find(request.method(), request.path());
                 Backend server = served.orElseThrow(() -> unavailable("this server is starting"));
                 Sessions.Key key = key(server, request);
+                key.caller().requireGrant(server.gate());
                 ClientLimits.check(
                         server.gate(), key.caller(), route.operation().name(), request.body().length);
                 Executor turns = route.operation().isStream()
@@ -137,8 +138,9 @@ public final class HttpApi implements HttpService, AutoCloseable {
             exchange.renewLease();
             return route.handler().answer(exchange);
         } catch (Failure failure) {
+            Failure explained = gate.access().rules().isOn() ? failure.withAccessRules() : failure;
             return Json.failure(
-                    gate.growth().reason().map(failure::whileDisksAreFull).orElse(failure));
+                    gate.growth().reason().map(explained::whileDisksAreFull).orElse(explained));
         } catch (IOException | RuntimeException fault) {
             return failure(request, fault);
         }

@@ -26,7 +26,7 @@ final class Locks {
     private Locks() {}
 
     static HttpReply read(Exchange exchange) throws Failure {
-        String path = exchange.path(false);
+        String path = exchange.readablePath();
         Lock lock = Lock.at(
                 path,
                 children(exchange, path),

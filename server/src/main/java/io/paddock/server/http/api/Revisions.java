@@ -17,7 +17,7 @@ final class Revisions {
     private Revisions() {}
 
     static HttpReply get(Exchange exchange) throws Failure, IOException {
-        String path = exchange.path(false);
+        String path = exchange.readablePath();
         int limit = exchange.number(Parameter.LIMIT, 1, LIMIT_MAX)
                 .map(Long::intValue)
                 .orElse(LIMIT);

@@ -62,7 +62,7 @@ final class Search {
     }
 
     static HttpReply run(Exchange exchange) throws Failure {
-        String root = exchange.path(false);
+        String root = exchange.readablePath();
         String wanted = exchange.text(Parameter.NAME)
                 .orElseThrow(() -> Failure.badRequest("set the parameter name to a part of the znode's name"));
         int limit = exchange.number(Parameter.LIMIT, 1, LIMIT_MAX)

@@ -1,5 +1,6 @@
 package io.paddock.server.http.api;
 
+import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Acl;
 import io.paddock.acl.AclEntry;
 import io.paddock.acl.AclFixup;
@@ -137,7 +138,7 @@ final class TreeWrite {
     private Command fillable(Command.Create create, SequenceNumbers numbers) throws Failure {
         int needed = (newChildren.containsKey(create.path()) ? Permission.CREATE : 0) | numbers.needs(create.path());
         Acl stored = AclFixup.fixUp(create.acl(), exchange.identities());
-        if (stored.isEmpty() || (Acls.granted(stored, exchange.identities()) & needed) == needed) {
+        if (stored.isEmpty() || (AccessCheck.granted(stored, exchange.identities()) & needed) == needed) {
             return create;
         }
         aclChanges.add(new Command.SetAcl(create.path(), create.acl(), 0));

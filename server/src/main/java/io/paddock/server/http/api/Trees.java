@@ -22,7 +22,7 @@ final class Trees {
     private Trees() {}
 
     static HttpReply get(Exchange exchange) throws Failure {
-        String path = exchange.path(false);
+        String path = exchange.readablePath();
         String encoding = exchange.text(Parameter.ENCODING).orElse("auto");
         // The frozen tree then has every acknowledged write.
         exchange.call(new Call.Sync(Bytes.EMPTY));

@@ -94,7 +94,7 @@ public record AuditLine(String text) {
 
     static String acl(List<AclEntry> acl) {
         return acl.stream()
-                .map(entry -> entry.scheme() + ":" + idOf(entry) + ":" + permissions(entry.permissions()))
+                .map(entry -> entry.scheme() + ":" + idOf(entry) + ":" + Permission.letters(entry.permissions()))
                 .collect(Collectors.joining());
     }
 
@@ -105,17 +105,5 @@ public record AuditLine(String text) {
             case AclScheme.AUTH -> entry.id().isEmpty() ? "" : "x";
             default -> entry.id();
         };
-    }
-
-    private static String permissions(int permissions) {
-        return letter(permissions, Permission.CREATE, "c")
-                + letter(permissions, Permission.DELETE, "d")
-                + letter(permissions, Permission.READ, "r")
-                + letter(permissions, Permission.WRITE, "w")
-                + letter(permissions, Permission.ADMIN, "a");
-    }
-
-    private static String letter(int permissions, int one, String letter) {
-        return (permissions & one) != 0 ? letter : "";
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.request.pipeline;
 
+import io.paddock.outcome.Change;
 import java.util.concurrent.Executor;
 
 /** The connection below a {@link RequestPipeline}. Thread-safe unless stated otherwise. */
@@ -51,6 +52,11 @@ public interface ClientLink {
      */
     default boolean reconnects() {
         return false;
+    }
+
+    /** Returns whether the access rules let the client get an event. The caller holds the publish lock. */
+    default boolean mayHear(Change change) {
+        return true;
     }
 
     /** Called when a request of {@code requestBytes} was answered. The caller holds the publish lock. */

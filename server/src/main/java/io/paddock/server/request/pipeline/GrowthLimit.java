@@ -34,9 +34,11 @@ public final class GrowthLimit {
 
     /** Returns the request, or a rejection in its place. */
     PendingRequest applyTo(PendingRequest request) {
-        return reason.isPresent() && request.call() instanceof Call.Write write
-                ? request.withCall(new Call.Write(withoutGrowth(write.command())))
-                : request;
+        if (reason.isEmpty() || !(request.call() instanceof Call.Write write)) {
+            return request;
+        }
+        Command fitting = withoutGrowth(write.command());
+        return request.withCall(new Call.Write(fitting, write.isReplaced() ? write.asked() : fitting));
     }
 
     /** The size of a replaced value is unknown before apply, so only an empty value is certain to add nothing. */

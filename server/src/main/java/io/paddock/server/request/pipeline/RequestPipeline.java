@@ -156,7 +156,14 @@ public final class RequestPipeline implements ConnectedClient {
         loop.execute(parts.batcher());
     }
 
-    /** Logs an operator request that was refused before its client's rights were checked. Ignores other requests. Thread-safe. */
+    /** Ends the session that this connection has asked for, unless it has moved to another one. */
+    public void expireSession() {
+        assert link.inEventLoop();
+        parts.batcher().add(ServerRequester.write(owner, new Command.ExpireSession(sessionId, owner), outcome -> {}));
+        loop.execute(parts.batcher());
+    }
+
+    /** Logs a write or an operator request that was refused before the log. Ignores other requests. Thread-safe. */
     public void auditRefusal(PendingRequest request, String error) {
         RequestAudit.refused(parts.audit(), request, error);
     }
@@ -217,6 +224,16 @@ public final class RequestPipeline implements ConnectedClient {
         sessionId = session;
         timeoutMs = sessionTimeoutMs;
         sendFrame(ReplyWriter.connected(sessionTimeoutMs, session, password, withReadOnly, true));
+    }
+
+    /** Returns whether a session exists, as far as this server knows. */
+    public boolean isAlive(long session) {
+        parts.state().lock().lockShared();
+        try {
+            return parts.state().sessions().find(session).exists();
+        } finally {
+            parts.state().lock().unlockShared();
+        }
     }
 
     /** Returns whether a session owns an ephemeral, as far as this server knows. */
@@ -403,6 +420,10 @@ public final class RequestPipeline implements ConnectedClient {
 
     @Override
     public void completed(PendingRequest write, Outcome outcome) {
+        if (write.call() instanceof Call.Write call && call.isReplaced()) {
+            completed(write.withCall(new Call.Write(call.asked())), AncestorCreates.outcomeOfAsked(call, outcome));
+            return;
+        }
         RequestAudit.completed(parts.audit(), write, outcome, isClosed);
         if (write.opCode() == OpCode.CLOSE_SESSION && outcome.error() == ErrorCode.SESSION_MOVED) {
             closeMoved(write);
@@ -471,7 +492,7 @@ public final class RequestPipeline implements ConnectedClient {
 
     @Override
     public boolean event(Change change, Outbox.Frame event) {
-        if (isClosed || !AccessCheck.allows(change.readers(), Permission.READ, identities)) {
+        if (isClosed || !AccessCheck.allows(change.readers(), Permission.READ, identities) || !link.mayHear(change)) {
             return false;
         }
         parts.statistics().eventMade(sendFrame(event));

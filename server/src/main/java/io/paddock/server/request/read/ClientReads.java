@@ -20,6 +20,7 @@ import io.paddock.server.request.wire.BodyWriter;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.Finding;
 import io.paddock.server.request.wire.KeeperReplies;
+import io.paddock.server.request.wire.OpCode;
 import io.paddock.server.request.wire.Outbox;
 import io.paddock.server.request.wire.Query;
 import io.paddock.server.request.wire.ReplyWriter;
@@ -421,6 +422,9 @@ public final class ClientReads {
             }
         }
         catchUp = Optional.empty();
+        if (read.opCode() == OpCode.AUTH) {
+            return UnloadedRecords.NOTHING;
+        }
         return error(read, call.isSpoiled() ? ErrorCode.MARSHALLING_ERROR : ErrorCode.OK);
     }
 

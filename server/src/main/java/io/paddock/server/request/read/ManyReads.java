@@ -56,6 +56,10 @@ final class ManyReads implements ReplyWriter.Body {
     UnloadedRecords findZnodes() {
         Set<ColdKey> cold = new HashSet<>();
         for (int i = 0; i < stats.length; i++) {
+            if (parts.get(i) instanceof Call.Refused refused) {
+                contents[i] = refused.error();
+                continue;
+            }
             String path = path(parts.get(i));
             Optional<Znode> found = ReadPaths.znode(view, path);
             if (found.isEmpty()) {

@@ -71,6 +71,9 @@ final class QuerySearch {
     }
 
     private Finding find(Query query) {
+        if (query instanceof Query.Denied) {
+            return NO_AUTH;
+        }
         String path = ReadPaths.normal(query.path());
         if (query instanceof Query.Stat && path.indexOf('\0') >= 0) {
             return new Finding.Failure(ErrorCode.BAD_ARGUMENTS);

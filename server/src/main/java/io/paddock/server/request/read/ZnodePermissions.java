@@ -4,6 +4,8 @@ import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.ClientAccess;
 import io.paddock.store.ColdKey;
 import io.paddock.store.ReadView;
 import io.paddock.store.StateStore;
@@ -15,26 +17,28 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Finds out what the ACL of a znode permits a client, without a session. Thread-safe; may wait for the disk. */
+/** Finds out what the ACL of a znode and the access rules permit a client, without a session. Thread-safe; may wait for the disk. */
 public final class ZnodePermissions {
 
     private final PublishedState state;
+    private final AccessControl rules;
 
-    public ZnodePermissions(PublishedState state) {
+    public ZnodePermissions(PublishedState state, AccessControl rules) {
+        this.rules = rules;
         this.state = state;
     }
 
-    /** Returns the bits of {@link Permission} that the identities have, or nothing if the znode does not exist. */
+    /** Returns the bits of {@link Permission} that the identities have, or nothing if they may know that the
+     * znode does not exist. */
     public OptionalInt of(String path, List<Identity> identities) {
+        ClientAccess access = rules.of(identities);
+        if (access.isEnforced() && !access.seesStatOf(path) && access.grantedOn(path) == 0) {
+            return OptionalInt.of(0);
+        }
         Znode znode = state.read(store -> read(store, path));
-        if (!znode.exists()) {
-            return OptionalInt.empty();
-        }
-        int granted = 0;
-        for (int bit = 1; bit <= Permission.ALL; bit <<= 1) {
-            granted |= AccessCheck.allows(znode.acl(), bit, identities) ? bit : 0;
-        }
-        return OptionalInt.of(granted);
+        return znode.exists()
+                ? OptionalInt.of(AccessCheck.granted(znode.acl(), identities) & access.effectiveOn(path))
+                : OptionalInt.empty();
     }
 
     /** Returns the stat as it is stored, or nothing if the znode does not exist. Checks no ACL. */

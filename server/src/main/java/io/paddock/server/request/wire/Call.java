@@ -42,8 +42,23 @@ public sealed interface Call {
         return false;
     }
 
-    /** Changes the tree or closes the session. */
-    record Write(Command command) implements Call {
+    /**
+     * Changes the tree or closes the session.
+     *
+     * @param asked the command to which the client expects a reply, which the access rules may have replaced
+     */
+    record Write(Command command, Command asked) implements Call {
+        /** Creates a write as it arrives. */
+        public Write(Command command) {
+            this(command, command);
+        }
+
+        /** Returns whether the log gets another command than the client has sent. */
+        @SuppressWarnings("ReferenceEquality") // comparing the contents would take long
+        public boolean isReplaced() {
+            return command != asked;
+        }
+
         @Override
         public Kind kind() {
             return Kind.WRITE;
@@ -174,7 +189,8 @@ public sealed interface Call {
     }
 
     /**
-     * Opcode 22. Contains only {@link GetData} and {@link GetChildren} without watches.
+     * Opcode 22. Contains only {@link GetData} and {@link GetChildren} without watches, and a {@link Refused} for one that
+     * lacks a grant.
      *
      * @param isSpoiled whether an invalid part follows
      */
@@ -215,7 +231,8 @@ public sealed interface Call {
     }
 
     /**
-     * Opcodes 101 and 105. Restores the watches of a client after it has reconnected.
+     * Opcodes 101 and 105. Restores the watches of a client after it has reconnected. With {@link OpCode#AUTH}, a login
+     * restores them, and there is no reply.
      *
      * @param isSpoiled whether something invalid follows these paths
      */

@@ -60,6 +60,11 @@ public record KeeperExtensions(boolean isEnabled, boolean hasTtl, IntSupplier fo
         return FormatFeature.CONDITIONAL_WRITES.isIn(format.getAsInt());
     }
 
+    /** Returns whether ClickHouse reads a path to find out what its server is. */
+    public static boolean isForDiscovery(String path) {
+        return path.equals(FLAGS) || path.equals(API_VERSION) || path.equals(ZONE);
+    }
+
     /** Returns the call for a read of ClickHouse if its path is one for discovery, or else {@code read}. */
     Call discoveryOr(Call.GetData read) {
         return switch (read.path()) {

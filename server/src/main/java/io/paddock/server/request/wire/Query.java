@@ -25,6 +25,9 @@ public sealed interface Query {
     /** Lists the paths of at most {@code limit} descendants, breadth first, without subtrees that the client may not read. */
     record Descendants(String path, long limit) implements Query {}
 
+    /** Replaces a query that lacks a grant. */
+    record Denied(String path) implements Query {}
+
     /** The children that a listing contains. */
     enum Filter {
         ALL,

@@ -2,6 +2,7 @@ package io.paddock.server.security.auth;
 
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
+import io.paddock.server.security.rules.AccessControl;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,13 +19,15 @@ import java.util.TreeSet;
  * @param certificates returns the identities of a client's certificate
  * @param enforcedSchemes clients must authenticate by one of these schemes before their first request; empty if they
  *     need not
+ * @param rules the subtrees that each identity may use
  */
 public record AccessPolicy(
         Map<String, Authenticator> authenticators,
         Optional<SaslPolicy> sasl,
         boolean keepsFailedSasl,
         CertificateIdentity certificates,
-        Set<String> enforcedSchemes) {
+        Set<String> enforcedSchemes,
+        AccessControl rules) {
 
     /**
      * The identity that every client gets if ACLs are off ({@code skipACL}). The state machine does not know that
@@ -41,13 +44,18 @@ public record AccessPolicy(
         enforcedSchemes = new TreeSet<>(enforcedSchemes);
     }
 
+    /** Returns whether an identity is that of a super user. With skipACL, every client has one that only passes ACLs. */
+    public static boolean isSuper(Identity identity) {
+        return identity.scheme().equals(AclScheme.SUPER) && !identity.equals(UNCHECKED);
+    }
+
     /** Returns a copy that also accepts these logins. */
     public AccessPolicy withSecret(OperatorLogins logins) {
         Map<String, Authenticator> all = new HashMap<>(authenticators);
         all.put(
                 AclScheme.DIGEST,
                 new SecretAuthenticator(logins, Optional.ofNullable(authenticators.get(AclScheme.DIGEST))));
-        return new AccessPolicy(all, sasl, keepsFailedSasl, certificates, enforcedSchemes);
+        return new AccessPolicy(all, sasl, keepsFailedSasl, certificates, enforcedSchemes, rules);
     }
 
     /** Returns the argument of {@link #withSecret}. */

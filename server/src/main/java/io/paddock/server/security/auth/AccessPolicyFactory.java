@@ -4,7 +4,9 @@ import io.paddock.acl.AclScheme;
 import io.paddock.server.config.AuthSettings;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.TlsSettings;
+import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.security.rules.AccessControl;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,7 @@ public final class AccessPolicyFactory {
      * How clients authenticate. Reads the JAAS configuration of this Java, and logs in to Kerberos if it is configured.
      *
      * @param statistics counts clients that name an ensemble
-     * @throws IOException if that cannot be read, or if clients must use SASL and it is not configured
+     * @throws IOException if that or the access rules cannot be read, or if clients must use SASL and it is not configured
      */
     public static AccessPolicy policy(ServerConfig config, ServerStatistics statistics) throws IOException {
         AuthSettings auth = config.auth();
@@ -36,7 +38,8 @@ public final class AccessPolicyFactory {
                 sasl,
                 auth.allowsFailedSasl(),
                 new CertificateIdentity(auth.x509SuperUser()),
-                Set.copyOf(auth.enforcedSchemes()));
+                Set.copyOf(auth.enforcedSchemes()),
+                new AccessControl(config, AccessPolicy::isSuper, () -> statistics.count(Counter.ACCESS_RULE_DENIALS)));
     }
 
     private static Map<String, Authenticator> authenticators(AuthSettings auth, ServerStatistics statistics) {

@@ -2,12 +2,10 @@ package io.paddock.server.security.tls;
 
 import io.paddock.server.config.KeyStoreSettings;
 import io.paddock.server.config.TlsSettings;
+import io.paddock.server.process.FileStamp;
 import io.paddock.textfile.TextFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,20 +26,7 @@ public final class CurrentTls implements Supplier<TlsMaterial> {
     private volatile TlsMaterial material;
 
     /** The attributes of the files before they were last read. Guarded by this. */
-    private List<Stamp> read;
-
-    /** The attributes that reveal a changed or replaced file. Follows links. */
-    private record Stamp(Path path, FileTime modified, long bytes, String file) {
-
-        static Stamp of(Path path) {
-            try {
-                BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
-                return new Stamp(path, found.lastModifiedTime(), found.size(), String.valueOf(found.fileKey()));
-            } catch (IOException gone) {
-                return new Stamp(path, FileTime.fromMillis(0), -1, gone.toString());
-            }
-        }
-    }
+    private List<FileStamp> read;
 
     private CurrentTls(TlsSettings settings) throws IOException {
         this.settings = settings;
@@ -71,7 +56,7 @@ public final class CurrentTls implements Supplier<TlsMaterial> {
         if (!settings.followsFiles()) {
             return;
         }
-        List<Stamp> found = stamps();
+        List<FileStamp> found = stamps();
         if (found.equals(read)) {
             return;
         }
@@ -88,8 +73,8 @@ public final class CurrentTls implements Supplier<TlsMaterial> {
         }
     }
 
-    private List<Stamp> stamps() {
-        return files().stream().map(Stamp::of).toList();
+    private List<FileStamp> stamps() {
+        return files().stream().map(FileStamp::of).toList();
     }
 
     private List<Path> files() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.clients.SessionClient;
 import io.paddock.server.metrics.Load;
+import io.paddock.server.security.rules.Denial;
 import io.paddock.server.storage.backup.DryRunVerdict;
 import io.paddock.server.storage.backup.SavedBackup;
 import io.paddock.server.storage.zookeeper.LoggedTransaction;
@@ -49,6 +50,16 @@ final class QuestionCodecTest {
                     "purge",
                     new DescribePurge(),
                     new DescribePurge.Reply(7, "its disk is full", List.of("/data/damaged"))),
+            new Example<>(
+                    "denials",
+                    new ListDenials(),
+                    new ListDenials.Reply(
+                            "trial",
+                            1000,
+                            3,
+                            List.of(
+                                    new Denial("digest:ann", "/a b", 6, 7, "10.0.0.7", "/a b/c"),
+                                    new Denial("ip:10.0.0.8", "", 0, 1, "10.0.0.8", "")))),
             new Example<>(
                     "load",
                     new DescribeLoad(),

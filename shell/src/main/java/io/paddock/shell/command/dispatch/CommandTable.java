@@ -6,6 +6,7 @@ import io.paddock.shell.command.backup.LogCommand;
 import io.paddock.shell.command.backup.PurgeCommand;
 import io.paddock.shell.command.backup.RestoreCommand;
 import io.paddock.shell.command.backup.SnapshotCommand;
+import io.paddock.shell.command.ensemble.AccessCommand;
 import io.paddock.shell.command.ensemble.ConfigCommand;
 import io.paddock.shell.command.ensemble.ExpireSessionCommand;
 import io.paddock.shell.command.ensemble.FourLetterWordCommand;
@@ -77,6 +78,7 @@ import java.util.Optional;
 public final class CommandTable {
     private static final List<String> NAMES = List.of(
             "4lw",
+            "access",
             "acl",
             "addauth",
             "addWatch",
@@ -200,6 +202,7 @@ public final class CommandTable {
     private static ShellCommand additional(String name) {
         return switch (name) {
             case "4lw" -> new FourLetterWordCommand();
+            case "access" -> new AccessCommand();
             case "acl" -> new AclCommand();
             case "cd" -> new CdCommand();
             case "completion" -> new CompletionCommand();

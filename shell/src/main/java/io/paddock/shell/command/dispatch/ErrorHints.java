@@ -4,6 +4,7 @@ import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
 import java.util.Optional;
@@ -87,12 +88,18 @@ final class ErrorHints {
                 call.has("-R")
                         ? Optional.empty()
                         : stat(call).map(stat -> "the ACL now has version " + stat.getAversion() + ".");
-            case "get NOAUTH", "ls NOAUTH", "set NOAUTH" ->
-                Optional.of("the znode's ACL forbids this; authenticate with --auth or 'addauth'.");
-            case "create NOAUTH", "delete NOAUTH" ->
-                Optional.of("the parent's ACL forbids this; authenticate with --auth or 'addauth'.");
+            case "get NOAUTH", "ls NOAUTH", "set NOAUTH" -> forbidden(call, "the znode's ACL");
+            case "create NOAUTH", "delete NOAUTH" -> forbidden(call, "the parent's ACL");
             default -> Optional.empty();
         };
+    }
+
+    private static Optional<String> forbidden(Invocation call, String acl)
+            throws KeeperException, InterruptedException {
+        return Optional.of(
+                ServerExtension.hasAccessRules(call.zooKeeper())
+                        ? "the access rules or " + acl + " forbid this; 'access' shows the rules that apply to you."
+                        : acl + " forbids this; authenticate with --auth or 'addauth'.");
     }
 
     private static Optional<String> missingParent(Invocation call) throws KeeperException, InterruptedException {

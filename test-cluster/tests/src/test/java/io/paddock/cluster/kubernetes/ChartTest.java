@@ -66,6 +66,7 @@ final class ChartTest {
         String objects = Programs.run(template(
                 "--set=storage.logVolume.enabled=true,storage.className=fast,backups.enabled=true,backups.existingClaim=shared",
                 "--set=metrics.podMonitor.enabled=true,spread.zones=required,spread.nodes=required",
+                "--set=accessRules.secretName=tenants",
                 "--set=tls.secretName=keys,podSecurityContext.runAsUser=null",
                 "--set-json=config={\"jute.maxbuffer\": 4000000}"));
 
@@ -74,6 +75,8 @@ final class ChartTest {
                         "dataLogDir=/datalog",
                         "storageClassName: \"fast\"",
                         "paddock.backupDir=/backups",
+                        "paddock.accessRules=/access-rules/access.rules",
+                        "secretName: \"tenants\"",
                         "claimName: \"shared\"",
                         "kind: PodMonitor",
                         "podTargetLabels: [app.kubernetes.io/instance]",

@@ -82,6 +82,7 @@ final class DailyCommands {
     private void useShell() throws IOException, InterruptedException {
         assertThat(exec("paddock-shell --operator get /zookeeper/paddock/rights"))
                 .contains("operator=true");
+        assertThat(exec("paddock-shell access")).contains(values.has("accessRules") ? "cdrwa" : "no access rules");
         String shell = "paddock-shell";
         if (values.path("operators").has("superUser")) {
             assertThat(exec("paddock-shell get /zookeeper/paddock/rights")).contains("operator=false");

@@ -1,0 +1,137 @@
+package io.paddock.server.admin.clients;
+
+import io.paddock.acl.AclScheme;
+import io.paddock.acl.Identity;
+import io.paddock.acl.Permission;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.path.ZnodePath;
+import io.paddock.server.admin.operations.Sender;
+import io.paddock.server.config.IdentitySyntax;
+import io.paddock.server.ensemble.protocol.ListDenials;
+import io.paddock.server.request.pipeline.OperatorActions.Answer;
+import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.ClientAccess;
+import io.paddock.server.security.rules.Denial;
+import io.paddock.server.security.rules.Denials;
+import io.paddock.server.security.rules.Rule;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Tells clients what the access rules grant, and operators what they have denied. Thread-safe. */
+public record AccessReport(AccessControl control) {
+    /** Half of what a Java client accepts by default, if each character needs three bytes. */
+    private static final int CHARS_MAX = 160_000;
+
+    private static final int IDENTITIES_MAX = 16;
+
+    /**
+     * Describes the rules for the sender, or for other identities.
+     *
+     * @param argument empty, or in hexadecimal the lines of a text: a path, and then the identities, without hashes
+     */
+    public Answer grants(String argument, Sender sender) {
+        List<String> lines = linesOf(argument);
+        if (lines.isEmpty() || lines.size() > 1 + IDENTITIES_MAX || !ZnodePath.isLegal(lines.get(0))) {
+            return Answer.of(ErrorCode.BAD_ARGUMENTS);
+        }
+        List<String> names = lines.subList(1, lines.size());
+        if (names.isEmpty()) {
+            return describe(Denials.nameOf(sender.identities()), sender.identities(), lines.get(0));
+        }
+        if (!sender.isTrusted()) {
+            return Answer.of(ErrorCode.NO_AUTH);
+        }
+        List<Identity> identities = new ArrayList<>();
+        for (String name : names) {
+            Optional<List<Identity>> found = identitiesOf(name);
+            if (found.isEmpty()) {
+                return Answer.of(ErrorCode.BAD_ARGUMENTS);
+            }
+            identities.addAll(found.get());
+        }
+        return describe(String.join(" + ", names), identities, lines.get(0));
+    }
+
+    private static List<String> linesOf(String argument) {
+        if (argument.isEmpty()) {
+            return List.of(ZnodePath.ROOT);
+        }
+        boolean isHex = argument.length() % 2 == 0 && argument.chars().allMatch(HexFormat::isHexDigit);
+        return isHex
+                ? new String(HexFormat.of().parseHex(argument), StandardCharsets.UTF_8)
+                        .lines()
+                        .toList()
+                : List.of();
+    }
+
+    /** A user of the scheme digest stands for each password that a rule has for it. */
+    private Optional<List<Identity>> identitiesOf(String name) {
+        String[] parts = name.split(":", 2);
+        if (name.equals(AclScheme.WORLD + ":" + AclScheme.ANYONE)) {
+            return Optional.of(List.of());
+        }
+        if (parts.length < 2 || !IdentitySyntax.SCHEMES.contains(parts[0])) {
+            return Optional.empty();
+        }
+        if (!parts[0].equals(AclScheme.DIGEST)) {
+            return IdentitySyntax.parse(parts[0], parts[1], "").map(List::of);
+        }
+        return Optional.of(control.current().stream()
+                .flatMap(version -> version.rules().all().stream())
+                .filter(rule -> rule.name().equals(name))
+                .map(Rule::identity)
+                .distinct()
+                .toList());
+    }
+
+    private Answer describe(String client, List<Identity> identities, String path) {
+        ClientAccess access = control.of(identities);
+        StringBuilder text = new StringBuilder("mode=" + control.mode() + "\nclient=" + client + "\nunrestricted="
+                + access.isUnrestricted() + "\nstranger=" + access.isStranger() + "\ngranted="
+                + Permission.letters(access.grantedOn(path)) + "\n");
+        List<Rule> rules = control.current().stream()
+                .flatMap(version -> version.rules().applyingTo(identities).stream())
+                .filter(rule -> ZnodePath.isWithin(path, rule.path()) || ZnodePath.isWithin(rule.path(), path))
+                .toList();
+        int shown = 0;
+        for (; shown < rules.size() && text.length() < CHARS_MAX; shown++) {
+            Rule rule = rules.get(shown);
+            text.append("rule=" + rule.line() + "\t" + Permission.letters(rule.permissions()) + "\t" + rule.name()
+                    + "\t" + rule.path() + "\n");
+        }
+        return Answer.of(text + "more=" + (rules.size() - shown) + "\n");
+    }
+
+    /** Returns the denials of this server. */
+    public ListDenials.Reply own() {
+        Optional<AccessControl.Version> version = control.current();
+        List<Denial> rows = version.map(found -> found.denials().all()).orElse(List.of());
+        return new ListDenials.Reply(
+                control.mode(), version.map(AccessControl.Version::sinceMs).orElse(0L), rows.size(), rows);
+    }
+
+    /** Returns a line for each server, and one for each client and subtree with the sum of all servers. */
+    public static String denials(SortedMap<Integer, Optional<ListDenials.Reply>> servers) {
+        StringBuilder text = new StringBuilder();
+        Map<String, Denial> sums = new TreeMap<>();
+        servers.forEach((id, answer) -> {
+            ListDenials.Reply reply = answer.orElse(new ListDenials.Reply("unknown", 0, 0, List.of()));
+            text.append("server=" + id + "\t" + reply.mode() + "\t" + reply.sinceMs() + "\t"
+                    + (reply.count() - reply.rows().size()) + "\n");
+            reply.rows().forEach(row -> sums.merge(row.client() + "\t" + row.subtree(), row, Denial::plus));
+        });
+        sums.values().stream()
+                .sorted(Comparator.comparing(Denial::client).thenComparing(Denial::subtree))
+                .forEach(row -> text.append(
+                        "denial=" + row.count() + "\t" + Permission.letters(row.permissions()) + "\t" + row.client()
+                                + "\t" + row.subtree() + "\t" + row.address() + "\t" + row.path() + "\n"));
+        return text.toString();
+    }
+}

@@ -1,0 +1,44 @@
+package io.paddock.server.security.rules;
+
+import io.paddock.path.ZnodePath;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The subtrees of some rules. The cost of a look-up does not depend on their number. Immutable. */
+final class GrantedPaths {
+    private final Map<String, Integer> permissions = new HashMap<>();
+    private final String[] sorted;
+    private final int onRoot;
+    private final int longest;
+
+    GrantedPaths(List<Rule> rules) {
+        rules.forEach(rule -> permissions.merge(rule.path(), rule.permissions(), (one, other) -> one | other));
+        sorted = permissions.keySet().stream().sorted().toArray(String[]::new);
+        onRoot = permissions.getOrDefault(ZnodePath.ROOT, 0);
+        longest = Arrays.stream(sorted).mapToInt(String::length).max().orElse(0);
+    }
+
+    /** Returns the permissions of the rules for a path and its ancestors. The path may be invalid. */
+    int on(String path) {
+        int granted = onRoot;
+        for (int end = path.indexOf('/', 1); end > 0 && end <= longest; end = path.indexOf('/', end + 1)) {
+            granted |= permissions.getOrDefault(path.substring(0, end), 0);
+        }
+        return path.length() > longest ? granted : granted | permissions.getOrDefault(path, 0);
+    }
+
+    /** Returns whether a path is that of a rule, or an ancestor of one. */
+    boolean leadsToOne(String path) {
+        return path.length() <= longest && (permissions.containsKey(path) || isAboveOne(path));
+    }
+
+    /** Returns whether a rule is for a descendant of the path. */
+    boolean isAboveOne(String path) {
+        String prefix = path.equals(ZnodePath.ROOT) ? path : path + "/";
+        int found = Arrays.binarySearch(sorted, prefix);
+        int next = found >= 0 ? found + 1 : -found - 1;
+        return next < sorted.length && sorted[next].startsWith(prefix);
+    }
+}

@@ -1,0 +1,116 @@
+package io.paddock.server.security.rules;
+
+import io.paddock.acl.AclScheme;
+import io.paddock.acl.Identity;
+import io.paddock.acl.Permission;
+import io.paddock.path.ZnodePath;
+import io.paddock.server.config.IdentitySyntax;
+import io.paddock.textfile.TextFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads lines {@code IDENTITY PATH PERMISSIONS}. It rejects every doubtful line, because a rule that is read in another
+ * way than it was meant either locks an application out or lets a stranger in.
+ *
+ * @param digestAlgorithm the server's algorithm for the hashes of passwords
+ * @param trustsAnyCa whether the server accepts client certificates of every public CA
+ */
+record RuleParser(String digestAlgorithm, boolean trustsAnyCa) {
+    static final int RULES_MAX = 20_000;
+    static final int BYTES_MAX = 4 << 20;
+
+    private static final int LINE_CHARS_MAX = 8192;
+    private static final List<String> TRIAL = List.of("mode", "trial");
+    private static final List<String> ENFORCE = List.of("mode", "enforce");
+    private static final Identity ANYONE = new Identity(AclScheme.WORLD, AclScheme.ANYONE);
+
+    /** A comment, a field in quotes, a field without them, or the end. Editors of DOS end a file with Ctrl-Z. */
+    private static final Pattern FIELD =
+            Pattern.compile("\\G[\\h\\f\\x1a]*+(?:#.*|\"((?:[^\"]++|\"\")*+)\"(?!\\H)|([^\\h\"\\x1a][^\\h\\x1a]*+)|$)");
+
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Cc}\\ufffd]");
+
+    AccessRules parse(byte[] file) throws InvalidRulesException {
+        if (file.length > BYTES_MAX) {
+            throw new InvalidRulesException(0, "the file is larger than " + (BYTES_MAX >> 20) + " MiB");
+        }
+        List<Rule> rules = new ArrayList<>();
+        List<String> mode = List.of();
+        int number = 0;
+        for (String line : (Iterable<String>) TextFile.decodeLeniently(file).lines()::iterator) {
+            List<String> fields = fields(line, ++number);
+            if (fields.equals(TRIAL) || fields.equals(ENFORCE)) {
+                require(mode.isEmpty() || mode.equals(fields), number, "an earlier line sets the other mode");
+                mode = fields;
+            } else if (!fields.isEmpty()) {
+                require(rules.size() < RULES_MAX, number, "the file has more than " + RULES_MAX + " rules");
+                rules.add(rule(fields, number));
+            }
+        }
+        // A program that writes the file leaves it empty when it fails.
+        require(!rules.isEmpty() || mode.equals(TRIAL), 0, "the file has no rule, so it would lock every client out");
+        return new AccessRules(rules, mode.equals(TRIAL));
+    }
+
+    private static List<String> fields(String line, int number) throws InvalidRulesException {
+        require(line.length() <= LINE_CHARS_MAX, number, "the line has more than " + LINE_CHARS_MAX + " characters");
+        List<String> fields = new ArrayList<>();
+        Matcher next = FIELD.matcher(line);
+        while (next.find()) {
+            String quoted = next.group(1);
+            String field = quoted == null ? next.group(2) : quoted.replace("\"\"", "\"");
+            if (field == null) {
+                return fields;
+            }
+            require(!INVISIBLE.matcher(field).find(), number, "the line has an invisible or invalid character");
+            fields.add(field);
+        }
+        throw new InvalidRulesException(number, "expected a closing quote, followed by a space");
+    }
+
+    private Rule rule(List<String> fields, int line) throws InvalidRulesException {
+        require(!fields.get(0).startsWith("mode"), line, "expected 'mode trial' or 'mode enforce'");
+        require(
+                fields.size() == 3,
+                line,
+                "expected an identity, a path and permissions, such as: sasl:kafka /kafka cdrwa."
+                        + " A field with spaces needs double quotes");
+        String path = fields.get(1);
+        require(
+                ZnodePath.isLegal(path),
+                line,
+                "expected the path of a znode, which begins with a slash and does not end with one");
+        require(!path.endsWith("*"), line, "expected a path without *, because a rule covers all descendants");
+        int permissions = Permission.ofLetters(fields.get(2).toLowerCase(Locale.ROOT));
+        require(permissions != 0, line, "expected permissions that consist of the letters c, d, r, w and a");
+        return new Rule(line, identity(fields.get(0), line), path, permissions);
+    }
+
+    private Identity identity(String text, int line) throws InvalidRulesException {
+        String[] parts = text.split(":", 2);
+        if (parts.length == 2 && ANYONE.equals(new Identity(parts[0], parts[1]))) {
+            return ANYONE;
+        }
+        require(
+                parts.length == 2 && IdentitySyntax.SCHEMES.contains(parts[0]),
+                line,
+                "expected world:anyone, or an identity that begins with digest:, sasl:, x509: or ip:");
+        require(
+                !trustsAnyCa || !parts[0].equals(AclScheme.X509),
+                line,
+                "certificates of every public CA would be trusted: set ssl.trustStore.location");
+        return IdentitySyntax.parse(parts[0], parts[1], digestAlgorithm)
+                .orElseThrow(() -> new InvalidRulesException(
+                        line, "expected the identity to have the form " + IdentitySyntax.formOf(parts[0])));
+    }
+
+    private static void require(boolean isValid, int line, String problem) throws InvalidRulesException {
+        if (!isValid) {
+            throw new InvalidRulesException(line, problem);
+        }
+    }
+}

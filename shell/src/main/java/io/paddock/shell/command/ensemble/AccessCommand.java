@@ -1,0 +1,135 @@
+package io.paddock.shell.command.ensemble;
+
+import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.OperatorRequest;
+import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Syntax;
+import io.paddock.shell.command.Table;
+import io.paddock.shell.output.Json;
+import io.paddock.shell.output.Output;
+import io.paddock.shell.session.OtherSession;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
+
+/** Shows what the access rules of the server grant to an identity, or what they have denied. */
+public final class AccessCommand implements ShellCommand {
+    /** The request must not contain a password or its hash. */
+    private static final Pattern IDENTITY = Pattern.compile("digest:[^:\\v]+|(sasl|x509|ip):\\V+|world:anyone");
+
+    private static final String INVALID =
+            "Expected 'denials', or a path and identities: digest:USER (without a password or"
+                    + " hash), sasl:USER, x509:SUBJECT, ip:ADDRESS or world:anyone";
+
+    private record Rule(int line, String permissions, String identity, String path) {
+        static Rule parse(String text) {
+            String[] fields = text.split("\t", 4);
+            return new Rule(Integer.parseInt(fields[0]), fields[1], fields[2], fields[3]);
+        }
+
+        Json json() {
+            return Json.object("line", Json.number(line))
+                    .and("identity", Json.string(identity))
+                    .and("path", Json.string(path))
+                    .and("permissions", Json.string(permissions));
+        }
+    }
+
+    @Override
+    public Syntax syntax() {
+        return Syntax.named("access", "Shows what the access rules grant, and what they have denied.")
+                .rest("subject", "identities (default: yours) and a path from the root of the ensemble, or 'denials'")
+                .example("access", "the rules that apply to you")
+                .example("access sasl:kafka /kafka/config", "what that user may do there, and by which rule")
+                .example("access denials", "the requests without a grant, on all servers");
+    }
+
+    @Override
+    public void run(Invocation call) throws KeeperException, InterruptedException {
+        List<String> words = call.argumentsFrom(0);
+        if (words.equals(List.of("denials"))) {
+            try (OtherSession server = call.session().openWithoutRoot()) {
+                new DenialReport(OperatorRequest.lines(server, "denials")).print(call.output());
+            }
+            return;
+        }
+        List<String> paths = words.stream().filter(word -> word.startsWith("/")).toList();
+        List<String> identities =
+                words.stream().filter(word -> !word.startsWith("/")).toList();
+        if (paths.size() > 1 || !identities.stream().allMatch(IDENTITY.asMatchPredicate())) {
+            throw call.usage(INVALID);
+        }
+        String path = paths.isEmpty() ? "/" : call.absolute(paths.get(0));
+        List<String> lines = read(call, path, identities);
+        if (call.output().isJson()) {
+            call.output().json(json(lines, path));
+        } else {
+            print(call.output(), lines, paths.isEmpty() ? "" : path);
+        }
+    }
+
+    private static List<String> read(Invocation call, String path, List<String> identities)
+            throws KeeperException, InterruptedException {
+        String text = String.join(
+                "\n", Stream.concat(Stream.of(path), identities.stream()).toList());
+        try (OtherSession server = call.session().openWithoutRoot()) {
+            return OperatorRequest.lines(
+                    server, "access/" + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (KeeperException.BadArgumentsException rejected) {
+            throw call.usage(INVALID);
+        }
+    }
+
+    private static String value(List<String> lines, String key) {
+        return OperatorRequest.values(lines, key).findFirst().orElseThrow();
+    }
+
+    private static List<Rule> rules(List<String> lines) {
+        return OperatorRequest.values(lines, "rule").map(Rule::parse).toList();
+    }
+
+    private static Json json(List<String> lines, String path) {
+        return Json.object("mode", Json.string(value(lines, "mode")))
+                .and("client", Json.string(value(lines, "client")))
+                .and("unrestricted", Json.bool(lines.contains("unrestricted=true")))
+                .and("path", Json.string(path))
+                .and("granted", Json.string(value(lines, "granted")))
+                .and("rules", Json.array(rules(lines).stream().map(Rule::json).toList()))
+                .and("moreRules", Json.number(Long.parseLong(value(lines, "more"))));
+    }
+
+    /** @param path empty if the user has named none */
+    private static void print(Output output, List<String> lines, String path) {
+        String client = value(lines, "client");
+        if (lines.contains("mode=off")) {
+            output.line("This server has no access rules");
+            return;
+        }
+        if (lines.contains("unrestricted=true")) {
+            output.line("You are the super user, whom no rule restricts");
+            return;
+        }
+        String granted = value(lines, "granted");
+        List<Rule> rules = rules(lines);
+        if (!path.isEmpty()) {
+            output.line(client + " is granted " + (granted.isEmpty() ? "nothing" : granted) + " on " + path);
+        } else if (rules.isEmpty()) {
+            output.line("No rule applies to " + client);
+        }
+        if (!rules.isEmpty()) {
+            Table table = new Table("rlll", "LINE", "IDENTITY", "PATH", "PERMISSIONS");
+            rules.forEach(
+                    rule -> table.add(String.valueOf(rule.line()), rule.identity(), rule.path(), rule.permissions()));
+            table.print(output);
+        }
+        if (!lines.contains("more=0")) {
+            output.remark(value(lines, "more") + " more rules are not shown; name a path");
+        }
+        if (lines.contains("mode=trial")) {
+            output.remark("This server is in trial mode, so its rules reject nothing");
+        }
+    }
+}
