@@ -415,6 +415,21 @@ class HealthCheckTest {
         assertThat(health.status()).isEqualTo(status);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, healthy, rules-missing rules-trial", "1, warning, rules-missing"})
+    void aServerWithoutAccessRulesIsAWarningOnceOthersEnforceThem(String isEnforced, String status, String kinds) {
+        Map<String, String> rules =
+                Map.of("condition.access_rules_checksum", "7", "condition.access_rules_enforced", isEnforced);
+
+        Health health = check(
+                List.of(server(1, "leader", rules), server(2, "follower", rules), server(3, "follower", Map.of())),
+                EnsembleFormat.CURRENT,
+                NOW);
+
+        assertThat(health.status()).isEqualTo(status);
+        assertThat(health.problems()).extracting(Problem::kind).containsExactly(kinds.split(" "));
+    }
+
     private static Health admitted(Member third, AdmissionCheck admission) {
         return HealthCheck.of(
                 List.of(server(1, "leader", Map.of()), server(2, "follower", Map.of()), third),

@@ -1,6 +1,7 @@
 package io.paddock.cluster.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.acl.DigestIds;
 import io.paddock.cluster.auth.JaasUsers;
@@ -40,7 +41,7 @@ import org.apache.zookeeper.data.Id;
 
 /**
  * A real server with every port and every kind of login, the usual tree of an installation, and a client for each {@link
- * Caller}. The strict one lists its operators, and requires certificates for HTTP.
+ * Caller}. The strict one has access rules, lists its operators, and requires certificates for HTTP.
  */
 final class GuardedServer implements AutoCloseable {
 
@@ -52,7 +53,10 @@ final class GuardedServer implements AutoCloseable {
     static final String KAFKA = "/kafka";
     static final int TIMEOUT_MS = 40_000;
 
+    static final String OPEN_RULES = "world:anyone / cdrwa\n";
+
     private final boolean isStrict;
+    private final Path rules;
     private final Certificates certificates;
     private final int securePort = FreePorts.next();
     private final int httpPort = FreePorts.next();
@@ -68,6 +72,7 @@ final class GuardedServer implements AutoCloseable {
     /** @param certificates has the aliases server and app */
     GuardedServer(boolean isStrict, Certificates certificates, Path folder) throws Exception {
         this.isStrict = isStrict;
+        this.rules = Files.writeString(folder.resolve("access.rules"), OPEN_RULES);
         this.certificates = certificates;
         withCertificate = HttpClient.newBuilder()
                 .sslContext(certificates.context("app", List.of("server")))
@@ -85,7 +90,7 @@ final class GuardedServer implements AutoCloseable {
         return Deadline.in(Duration.ofMinutes(1));
     }
 
-    private static String idOf(Caller caller) {
+    static String idOf(Caller caller) {
         return DigestIds.idOf(caller.login().orElseThrow(), DigestIds.DEFAULT_ALGORITHM);
     }
 
@@ -120,6 +125,7 @@ final class GuardedServer implements AutoCloseable {
         }
         return withKeys(settings, "ssl.quorum.")
                 .withConfig("paddock.operators", "digest:" + idOf(Caller.LISTED_OPERATOR))
+                .withConfig("paddock.accessRules", rules.toString())
                 .withConfig("admin.portUnification", "true")
                 .withConfig("admin.needClientAuth", "true");
     }
@@ -197,6 +203,20 @@ final class GuardedServer implements AutoCloseable {
         List<ACL> acl = new ArrayList<>(List.of(others));
         acl.add(new ACL(Perms.ALL, new Id("digest", idOf(Caller.ADMINISTRATOR))));
         return acl;
+    }
+
+    /** Replaces the access rules by others, and waits until they are in force. */
+    void useRules(String text) throws Exception {
+        String before =
+                ReservedPathWays.get(root(), "denials").lines().findFirst().orElseThrow();
+        Files.writeString(rules, text);
+        Deadline deadline = soon();
+        while (ReservedPathWays.get(root(), "denials").startsWith(before)) {
+            assertThat(deadline.hasPassed())
+                    .as("the server has not loaded %s", text)
+                    .isFalse();
+            Deadline.pause();
+        }
     }
 
     /** Leaves {@code /} to the administrator. */

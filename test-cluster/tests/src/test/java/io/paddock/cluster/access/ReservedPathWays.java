@@ -11,6 +11,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.paddock.cluster.past.PastClient;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.RawClient;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
@@ -83,6 +84,13 @@ final class ReservedPathWays {
                         Who.OPERATORS,
                         (client, server) -> set(client, "removed-limit", "digest:absent"),
                         Code.NONODE),
+                way("path DENIALS", Who.OPERATORS, (client, server) -> get(client, "denials")),
+                way("path ACCESS", Who.EVERYBODY, (client, server) -> get(client, "access")),
+                way(
+                        "path ACCESS, of another identity",
+                        Who.OPERATORS,
+                        (client, server) ->
+                                get(client, "access/" + HexFormat.of().formatHex("/\nsasl:solr".getBytes(UTF_8)))),
                 way("path SESSIONS", Who.OPERATORS, (client, server) -> get(client, "sessions")),
                 way(
                         "path TOP, the users",

@@ -1,6 +1,7 @@
 package io.paddock.cluster.access;
 
 import static io.paddock.cluster.access.GuardedServer.HASH;
+import static io.paddock.cluster.access.GuardedServer.KAFKA;
 import static io.paddock.cluster.access.GuardedServer.SECRET;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,11 +22,15 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tries every way into a real server with every {@link Caller}, with {@code /} open and closed, and with and without
- * {@code paddock.operators}. The list of ways comes from the code, so a new one needs a row in one of the classes {@code
+ * {@code paddock.operators}. Then it draws access rules for them. The list of ways comes from the code, so a new one needs a row in one of the classes {@code
  * ...Ways}.
  */
 final class WaysInTest {
@@ -44,6 +49,8 @@ final class WaysInTest {
     private static final Pattern SERVES_PAGES = Pattern.compile("implements HttpService|public \\S*Page\\S* page\\(");
     private static final Pattern LINK = Pattern.compile("href=\"/commands/(\\w+)\"");
 
+    private static final String SETS_DATA = "opcode SET_DATA|route PUT /v1/znodes/.*";
+    private static final int RULE_ROUNDS = 3;
     private static final List<Way> WAYS = Stream.of(
                     ClientPortWays.all(),
                     KeeperWays.all(),
@@ -77,6 +84,9 @@ final class WaysInTest {
                     .containsExactlyInAnyOrderElementsOf(waysInTheCode(server));
 
             List<String> wrong = new ArrayList<>(tryAll(server));
+            if (isStrict) {
+                wrong.addAll(tryWithDrawnRules(server));
+            }
             server.closeRoot();
             wrong.addAll(tryAll(server));
 
@@ -123,7 +133,8 @@ final class WaysInTest {
             for (Caller caller : Caller.values()) {
                 String place = way.name() + " as " + caller + " with / " + (server.isRootOpen() ? "open" : "closed");
                 try {
-                    faults(way, caller, server).forEach(fault -> wrong.add(place + ": " + fault));
+                    faults(way, caller, server, way.isOpenTo(caller, server))
+                            .forEach(fault -> wrong.add(place + ": " + fault));
                 } catch (KeeperException | AssertionError failed) {
                     wrong.add(place + ": " + failed);
                 }
@@ -132,16 +143,69 @@ final class WaysInTest {
         return wrong;
     }
 
-    private static List<String> faults(Way way, Caller caller, GuardedServer server) throws Exception {
+    private static List<String> tryWithDrawnRules(GuardedServer server) throws Exception {
+        long seed = Long.getLong("paddock.seed", 1);
+        Random random = new Random(seed);
+        List<String> wrong = new ArrayList<>(tryAllWithSubtrees(server, random));
+        Set<String> outcomes = new TreeSet<>();
+        for (int round = 0; round < RULE_ROUNDS; round++) {
+            wrong.addAll(new TenantTree(server, random, outcomes).faults());
+        }
+        assertThat(outcomes.size())
+                .as("ways that were allowed, and denied")
+                .isGreaterThan(RuledWays.all().size() * 9 / 5);
+        server.useRules(GuardedServer.OPEN_RULES);
+        return wrong.stream().map(fault -> "seed " + seed + ": " + fault).toList();
+    }
+
+    /** Covers every row, also a new one: a caller whose ACL permits it still needs the grant. */
+    private static List<String> tryAllWithSubtrees(GuardedServer server, Random random) throws Exception {
+        Map<Caller, String> grants = new EnumMap<>(Map.of(
+                Caller.ADMINISTRATOR, "/solr cdrwa",
+                Caller.OWNER, KAFKA + (random.nextBoolean() ? " r" : " rw"),
+                Caller.READER, KAFKA + " cdrwa",
+                Caller.LISTED_OPERATOR, "/solr r",
+                Caller.SUPER_USER, "/solr r"));
+        server.useRules(grants.keySet().stream()
+                .map(caller -> "digest:" + GuardedServer.idOf(caller) + " " + grants.get(caller) + "\n")
+                .collect(Collectors.joining("", "", "world:anyone /elsewhere r\n")));
+        List<String> wrong = new ArrayList<>();
+        for (Way way : WAYS) {
+            for (Caller caller : grants.keySet()) {
+                boolean isOpen = way.isOpenTo(caller, server)
+                        && (caller == Caller.SUPER_USER || isGranted(way, grants.get(caller)));
+                faults(way, caller, server, isOpen)
+                        .forEach(fault ->
+                                wrong.add(way.name() + " as " + caller + " with " + grants.get(caller) + ": " + fault));
+            }
+        }
+        return wrong;
+    }
+
+    private static boolean isGranted(Way way, String grant) {
+        return switch (way.who()) {
+            case READERS -> grant.startsWith(KAFKA);
+            case OWNERS ->
+                grant.equals(KAFKA + " cdrwa")
+                        || (grant.equals(KAFKA + " rw") && way.name().matches(SETS_DATA));
+            case USERS_OF_ROOT, FINDERS -> false;
+            case OPERATORS -> !way.name().matches("path PAST|route GET /v1/(log|past)/.*");
+            case NOBODY, SUPER_USER, NAMED_OPERATORS, EVERYBODY -> true;
+        };
+    }
+
+    private static List<String> faults(Way way, Caller caller, GuardedServer server, boolean isOpen) throws Exception {
         Seen seen = way.attempt().by(caller, server);
         List<String> faults = new ArrayList<>();
-        if (seen.isAllowed() != way.isOpenTo(caller, server)) {
+        if (seen.isAllowed() != isOpen) {
             faults.add(seen.isAllowed() ? "allowed" : "refused: " + seen.text());
         }
-        boolean isSnapshot = way.name().matches("path (SNAPSHOT|PAST)|admin snapshot|route GET /v1/past/.*")
-                && way.isOpenTo(caller, server);
+        boolean isSnapshot = way.name().matches("path (SNAPSHOT|PAST)|admin snapshot|route GET /v1/past/.*") && isOpen;
         if (seen.text().contains(SECRET) && !isSnapshot && !Who.READERS.include(caller, server)) {
             faults.add("shows the secret");
+        }
+        if (seen.text().contains(SECRET) && !isOpen && way.who() != Who.OWNERS) {
+            faults.add("shows the secret although it is refused");
         }
         if (seen.text().contains(HASH) && !isSnapshot && !Who.OWNERS.include(caller, server)) {
             faults.add("shows the hash of a password");
