@@ -33,14 +33,16 @@ read_plain_directories() {
 # checks. OrdinaryPlanTest compares both plans.
 #   plan_ordinary_start [CONFIG]
 plan_ordinary_start() {
-  [[ $# -eq 0 || ($# -eq 1 && -n $1) ]] && [[ ${PADDOCK_LOG_LEVEL:-} =~ ^(error|warn|info|debug|trace)?$ ]] &&
-    are_unset "${!PADDOCK_LAUNCH_@}" "${!PADDOCK_IGNORED_@}" PADDOCK_NEXT_TO_ZOOKEEPER PADDOCK_FILE_JAVA CLASSPATH JMXPORT \
-      JMXLOCALONLY EXTRA_ARGS KAFKA_{,HEAP_,JVM_PERFORMANCE_,GC_LOG_,JMX_,LOG4J_}OPTS &&
+  local kind=${PADDOCK_LAUNCH_KIND:-}
+  [[ $# -eq 0 || ($# -eq 1 && -n $1) ]] && [[ ${PADDOCK_LOG_LEVEL:-} =~ ^(error|warn|info|debug|trace)?$ && $kind != kafka ]] &&
+    PADDOCK_LAUNCH_KIND='' are_unset "${!PADDOCK_LAUNCH_@}" "${!PADDOCK_IGNORED_@}" PADDOCK_NEXT_TO_ZOOKEEPER PADDOCK_FILE_JAVA \
+      CLASSPATH JMXPORT JMXLOCALONLY EXTRA_ARGS KAFKA_{,HEAP_,JVM_PERFORMANCE_,GC_LOG_,JMX_,LOG4J_}OPTS &&
     read_plain_directories "${1:-}" && [ ! -e "$DATA_DIR/takeover" ] && plan_ordinary_options || return 1
-  # The server may reject these, and a rejected start writes nothing where no server has run.
-  [ -d "$DATA_DIR/checkpoints" ] || [ "${ZOOCFGDIR:-}" = "${paddock_folder:-}" ] || return 1
-  [ -d "$DATA_DIR/checkpoints" ] || ZOO_LOG_DIR='' ZOOKEEPER_PREFIX='' ZOOKEEPER_HOME='' are_unset "${!ZOO_@}" "${!ZOOKEEPER_@}" ZOOCFG \
-    ZOOMAIN JAVA_OPTS JVMFLAGS_FILE ALLOW_ANONYMOUS_LOGIN || return 1
+  # The server may reject these, and a rejected start writes nothing where no server has run. The image has written there.
+  if [ ! -d "$DATA_DIR/checkpoints" ] && [ "$kind" != image ]; then
+    [ "${ZOOCFGDIR:-}" = "${paddock_folder:-}" ] && ZOO_LOG_DIR='' ZOOKEEPER_PREFIX='' ZOOKEEPER_HOME='' \
+      are_unset "${!ZOO_@}" "${!ZOOKEEPER_@}" ZOOCFG ZOOMAIN JAVA_OPTS JVMFLAGS_FILE ALLOW_ANONYMOUS_LOGIN || return 1
+  fi
   can_write_in "$DATA_DIR" && { [ -z "${PADDOCK_LOG_DIR:-}" ] || can_write_in "$PADDOCK_LOG_DIR"; } || return 1
   MAIN_CLASS=io.paddock.server.QuorumPeerMain EXTRA_CLASS_PATH=''
   JVM_LABELS=('-Dpaddock.launcher.replaces=org.apache.zookeeper.server.quorum.QuorumPeerMain io.paddock.server.Main')

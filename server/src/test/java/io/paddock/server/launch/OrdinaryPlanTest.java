@@ -52,6 +52,8 @@ final class OrdinaryPlanTest {
             strings = {
                 "JVMFLAGS=",
                 "PADDOCK_HEAP=48m",
+                "PADDOCK_LAUNCH_KIND=zkserver JMXDISABLE=true ZK_SERVER_HEAP=1000",
+                "PADDOCK_LAUNCH_KIND=image ZOO_MY_ID=1 ZOOCFGDIR=/conf ZK_SERVER_HEAP=150 SERVER_JVMFLAGS=-Xmx100m",
                 "PADDOCK_HEAP=2G ZK_SERVER_HEAP=100",
                 "ZK_SERVER_HEAP=4000 PADDOCK_LOG_LEVEL=debug",
                 "SERVER_JVMFLAGS=-Xmx8g~-Dzookeeper.maxCnxns=7 JVMFLAGS=-Xmx32m",
@@ -94,6 +96,9 @@ final class OrdinaryPlanTest {
                 "PADDOCK_NEXT_TO_ZOOKEEPER=yes",
                 "PADDOCK_IGNORED_VARIABLES=JVMFLAGS",
                 "PADDOCK_LAUNCH_EARLIER_KAFKA_OPTS=-Da=b",
+                "PADDOCK_LAUNCH_KIND=kafka",
+                "PADDOCK_LAUNCH_KIND=image KAFKA_OPTS=-Da=b",
+                "PADDOCK_LAUNCH_KIND=zkserver ZOO_ENABLE_AUTH=yes",
                 "KAFKA_OPTS=-Da=b",
                 "CLASSPATH=a.jar",
                 "JMXPORT=9010",
