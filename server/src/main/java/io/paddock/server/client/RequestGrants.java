@@ -10,6 +10,7 @@ import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.KeeperExtensions;
 import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.request.wire.Query;
+import io.paddock.server.request.wire.ReservedRequest;
 import io.paddock.server.security.rules.ClientAccess;
 import io.paddock.tree.CreateMode;
 import java.util.ArrayList;
@@ -17,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Knows the grant that each request needs, and replaces a request that lacks it. The switches have no default, so a new
- * kind of request does not compile until it is listed here.
+ * Knows the grant that each request needs, and replaces a request that lacks it. A new kind of request fails until it is
+ * listed here.
  */
 record RequestGrants(ClientAccess access) {
     private static final Command DENIED_PART = new Command.Refused(ErrorCode.NO_AUTH);
@@ -86,31 +87,22 @@ record RequestGrants(ClientAccess access) {
 
     private boolean permits(Call.Operate wanted) {
         String argument = wanted.argument();
-        return switch (wanted.request()) {
-            // The shell's --operator asks for the place of the secret before it can log in.
-            case RIGHTS, ACCESS -> true;
+        ReservedRequest request = wanted.request();
+        if (request.isForOperators()) {
+            // An argument that begins with a digit continues a query, which only its sender can do.
+            boolean beginsQuery = request == ReservedRequest.PAST && !beginsWithDigit(argument);
+            return access.permitsOperating() && (!beginsQuery || permitsSubtree(pathIn(argument)));
+        }
+        // The shell's --operator asks for the place of the secret before it can log in.
+        if (request == ReservedRequest.RIGHTS || request == ReservedRequest.ACCESS) {
+            return true;
+        }
+        return switch (request) {
             case LAST_RESTORE, SERVERS, HEALTH, TOP -> access.permitsAnything();
             case CHILDREN, CHANGES -> permitsSubtree(pathIn(argument));
             case KINDS -> List.of(argument.split("//", -1)).stream().allMatch(path -> permitsStatOf("/" + path));
             case DELETE_TREE -> permits(wanted.write()) && access.permitsAnything();
-            // An argument that begins with a digit continues a query, which only its sender can do.
-            case PAST -> access.permitsOperating() && (beginsWithDigit(argument) || permitsSubtree(pathIn(argument)));
-            case FINALIZE_UPGRADE,
-                    EXPIRE_SESSION,
-                    SET_LIMIT,
-                    REMOVE_LIMIT,
-                    LIMITS,
-                    SESSIONS,
-                    DENIALS,
-                    MOVE_LEADER,
-                    BACKUP,
-                    SNAPSHOT,
-                    PURGE,
-                    PURGE_STATUS,
-                    UPLOAD,
-                    RESTORE,
-                    DESCRIBE_TREE,
-                    REMOVE_RESERVED -> access.permitsOperating();
+            default -> throw new IllegalStateException("expected to know the grant that " + request + " needs");
         };
     }
 

@@ -5,7 +5,7 @@ import io.paddock.budget.MemoryBudget;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** What this server keeps for clients that lack a grant. Both kinds have a limit for all clients together. Thread-safe. */
+/** The barred sessions and withheld watches of clients that lack a grant. Both have a limit for all clients together. Thread-safe. */
 public final class UngrantedClients {
     private static final int SESSIONS_MAX = 10_000;
 

@@ -335,7 +335,7 @@ final class Exchange implements AutoCloseable {
     String readablePath() throws Failure {
         String path = path(false);
         if (!access().permits(Permission.READ, path)) {
-            throw Failure.noGrant();
+            throw Failure.of(ErrorCode.NO_AUTH);
         }
         return path;
     }

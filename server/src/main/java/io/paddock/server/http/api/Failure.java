@@ -46,15 +46,10 @@ final class Failure extends Exception {
         return new Failure(statusOf(error), nameOf(error), messageOf(error));
     }
 
-    /** Returns the failure of a request that no access rule permits. */
-    static Failure noGrant() {
-        return new Failure(403, nameOf(ErrorCode.NO_AUTH), "no access rule grants this");
-    }
-
-    /** Returns this failure with the real reason if the server has access rules, whose denials have the same error. */
+    /** Returns this failure for a server with access rules, whose denials have the same error as those of an ACL. */
     Failure withAccessRules() {
-        return getMessage().equals(messageOf(ErrorCode.NO_AUTH))
-                ? new Failure(status, error, "the access rules or the ACL do not permit this", step)
+        return error.equals(nameOf(ErrorCode.NO_AUTH))
+                ? new Failure(status, error, "no access rule grants this, or " + getMessage(), step)
                 : this;
     }
 

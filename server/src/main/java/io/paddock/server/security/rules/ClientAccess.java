@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one version of the rules lets one client do. Every way into the server asks this class.
+ * The grants of one client in one version of the rules. Every way into the server asks this class.
  *
  * <p>A grant covers all descendants, so a recursive request needs one question, about its root. The methods {@code
  * permits...} record each denial, and return true for it in trial mode. The others record nothing. Thread-safe.

@@ -163,16 +163,21 @@ final class AccessControlTest {
         assertThatIOException()
                 .isThrownBy(() -> open("sasl:bob /b r\nsasl:ann"))
                 .withMessageContaining("rules:2: ");
-        assertThat(control.follow() || control.follow()).isFalse();
+        assertThat(loadsSettledFile(control)).isFalse();
         assertThat(control.faultyLine()).hasValue(2);
         Files.delete(directory.resolve("rules"));
-        assertThat(control.follow() || control.follow()).isFalse();
+        assertThat(loadsSettledFile(control)).isFalse();
         assertThat(control.faultyLine()).hasValue(0);
         assertThat(control.of(ANN).grantedOn("/a")).isEqualTo(Permission.READ);
 
         write("sasl:ann /a r");
-        assertThat(control.follow() || control.follow()).isFalse();
+        assertThat(loadsSettledFile(control)).isFalse();
         assertThat(control.faultyLine()).isEmpty();
+    }
+
+    private static boolean loadsSettledFile(AccessControl control) {
+        assertThat(control.follow()).isFalse();
+        return control.follow();
     }
 
     @Test
