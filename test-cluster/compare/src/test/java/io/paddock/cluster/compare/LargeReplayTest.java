@@ -90,7 +90,10 @@ final class LargeReplayTest {
 
     private static List<String> java(String classPath, String... program) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return Stream.concat(Stream.of(java, "-Xmx256m", "-XX:+UseSerialGC", "-cp", classPath), Stream.of(program))
+        // Kafka does not start with Turkish letter case.
+        return Stream.concat(
+                        Stream.of(java, "-Xmx256m", "-XX:+UseSerialGC", "-Duser.language=en", "-cp", classPath),
+                        Stream.of(program))
                 .toList();
     }
 

@@ -166,9 +166,10 @@ final class KafkaMigrationTest {
         assertThat(root.resolve("leftover.out")).content().contains("DirectoryNotEmptyException");
     }
 
+    /** Kafka does not start with Turkish letter case. */
     private Process startBroker(String output) throws Exception {
         Process broker = start(
-                "KAFKA_OPTS=-Djava.security.auth.login.config=/opt/kafka/config/broker.jaas"
+                "KAFKA_OPTS='-Duser.language=en -Djava.security.auth.login.config=/opt/kafka/config/broker.jaas'"
                         + " exec /opt/kafka/bin/kafka-server-start.sh /opt/kafka/config/server.properties",
                 output);
         Path log = root.resolve(output);
