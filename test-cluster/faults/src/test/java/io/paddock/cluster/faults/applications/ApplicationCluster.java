@@ -28,11 +28,12 @@ import java.util.concurrent.TimeUnit;
 final class ApplicationCluster implements AutoCloseable {
     private static final Duration INSTALL_TIMEOUT = Duration.ofMinutes(20);
     private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(3);
-    /** HBase's start script opens these packages. */
+    /** HBase's start script opens these packages. Kafka does not start with Turkish letter case. */
     private static final List<String> JVM_OPTIONS = List.of(
             "-Xmx512m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-Duser.language=en",
             "-Dorg.slf4j.simpleLogger.showDateTime=true",
             "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
             "--add-opens=java.base/java.nio=ALL-UNNAMED",
@@ -43,15 +44,23 @@ final class ApplicationCluster implements AutoCloseable {
     private final Application application;
     private final Path directory;
     private final String connectString;
+    private final List<String> furtherJvmOptions;
     private final Map<Integer, List<Process>> nodes = new TreeMap<>();
     private final List<Process> processes = new CopyOnWriteArrayList<>();
     private final Thread killAtExit = new Thread(() -> kill(processes), "kill-application");
     private Optional<Process> client = Optional.empty();
 
     ApplicationCluster(Application application, LocalEnsemble ensemble) throws IOException {
+        this(application, ensemble, "", List.of());
+    }
+
+    /** @param chroot empty for none */
+    ApplicationCluster(Application application, LocalEnsemble ensemble, String chroot, List<String> furtherJvmOptions)
+            throws IOException {
         this.application = application;
         this.directory = Files.createDirectory(ensemble.folder().resolve("application"));
-        this.connectString = ensemble.connectString();
+        this.connectString = ensemble.connectString() + chroot;
+        this.furtherJvmOptions = List.copyOf(furtherJvmOptions);
         Runtime.getRuntime().addShutdownHook(killAtExit);
     }
 
@@ -130,6 +139,15 @@ final class ApplicationCluster implements AutoCloseable {
         }
     }
 
+    /** Runs a program with the libraries and JVM options of the nodes, and returns its output, whatever its status. */
+    String outputOf(List<String> program) throws IOException, InterruptedException {
+        Process process = startLogged(java(program), "program.log");
+        assertThat(process.waitFor(ANSWER_TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                .as("%s ends, logs in %s", program, directory)
+                .isTrue();
+        return Files.readString(directory.resolve("program.log"));
+    }
+
     private List<String> java(List<String> program) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 jdkProgram("java"),
@@ -139,6 +157,7 @@ final class ApplicationCluster implements AutoCloseable {
                 "-Densemble=" + connectString,
                 "-Dsources=" + application.sources()));
         command.addAll(JVM_OPTIONS);
+        command.addAll(furtherJvmOptions);
         command.addAll(program);
         return command;
     }
