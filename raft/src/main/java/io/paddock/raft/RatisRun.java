@@ -267,13 +267,15 @@ final class RatisRun {
      * closes itself.
      */
     boolean wasMadeObserver(boolean hasEnded) {
+        // The role comes first, because a promotion changes it after the membership.
+        DivisionInfo info = division.getInfo();
+        boolean hasRoleOfVoter = hasEnded ? info.isCandidate() : info.isFollower() && info.isAlive();
         RaftConfiguration members = division.getRaftConf();
         // During a change, getPeer also finds the old voters.
         boolean isObserver = members.getCurrentPeers(RaftPeerRole.LISTENER).stream()
                         .anyMatch(peer -> peer.getId().equals(division.getId()))
                 && members.getPeer(division.getId(), RaftPeerRole.FOLLOWER) == null;
-        DivisionInfo info = division.getInfo();
-        return isObserver && (hasEnded ? info.isCandidate() : info.isFollower() && info.isAlive());
+        return hasRoleOfVoter && isObserver;
     }
 
     /** Whether Raft has ended by itself; the role thread. While it ends, its files are locked. */
