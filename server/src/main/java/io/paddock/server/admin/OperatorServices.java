@@ -281,7 +281,8 @@ public final class OperatorServices implements AutoCloseable {
             case SESSIONS -> (wanted, sender) -> sessions(wanted.argument());
             case DENIALS ->
                 (wanted, sender) ->
-                        reading(all -> AccessReport.denials(all.inquiries().askAll(new ListDenials())));
+                        reading(all -> AccessReport.denials(all.inquiries().askAll(new ListDenials()))
+                                + new AccessReport(rules).unsafeParents(published::znode));
             case ACCESS -> (wanted, sender) -> new AccessReport(rules).grants(wanted.argument(), sender);
             case MOVE_LEADER -> (wanted, sender) -> Answer.of(leadership.run(wanted.argument()));
             case BACKUP ->

@@ -662,6 +662,16 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
+    public void withhold(Call.SetWatches watches) {
+        tasks.execute(() -> {
+            if (!isClosing()) {
+                grants.orElseThrow().withhold(watches);
+                flush();
+            }
+        });
+    }
+
+    @Override
     public boolean mayHear(Change change) {
         return grants.isEmpty() || grants.get().mayHear(change);
     }

@@ -32,6 +32,7 @@ final class GrantCheck {
     private long waitBeganNanos;
     private boolean isScheduled;
     private boolean hasAsked;
+    private boolean isDismissed;
     private Session session = Session.NONE;
 
     /** The access for a version of the rules and a number of identities, which only grows. */
@@ -89,8 +90,9 @@ final class GrantCheck {
             withheld.release(access, watches -> arrivals.accept(restoring(watches)));
         }
         reviewed = access;
-        if (session == Session.UNUSED && !access.isStranger()) {
+        if (session != Session.NONE && !access.isStranger()) {
             session = Session.IN_USE;
+            ungranted.granted(pipeline.sessionId());
         }
         if (access.isStranger() && !wasStranger) {
             waitBeganNanos = System.nanoTime();
@@ -136,6 +138,14 @@ final class GrantCheck {
                 : access.permitsStatOf(change.path());
     }
 
+    /** Keeps one-shot watches whose event the client has not got, so that a slip in the file does not lose them. */
+    void withhold(Call.SetWatches watches) {
+        review();
+        if (restore(watches) instanceof Call.SetWatches granted) {
+            arrivals.accept(restoring(granted));
+        }
+    }
+
     private int loginMs() {
         return Math.min(LOGIN_MS, pipeline.timeoutMs());
     }
@@ -170,6 +180,7 @@ final class GrantCheck {
      * if another server or a corrected file admits it in time.
      */
     private void dismiss() {
+        isDismissed = true;
         if (session == Session.IN_USE) {
             ungranted.bar(pipeline.sessionId());
         }
@@ -184,8 +195,24 @@ final class GrantCheck {
     /** Called when the connection has ended. */
     void closed() {
         withheld.close();
-        if (session == Session.UNUSED && access().isStranger() && access().isEnforced()) {
-            pipeline.expireSession();
+        if (session == Session.NONE || !access().isStranger() || !access().isEnforced()) {
+            return;
         }
+        if (session == Session.UNUSED) {
+            pipeline.expireSession();
+        } else if (hasLingered()) {
+            ungranted.bar(pipeline.sessionId());
+        } else {
+            return;
+        }
+        if (!isDismissed) {
+            refusals.log(Refusal.NO_GRANT, Refusal.NO_GRANT.text(Denials.nameOf(pipeline.identities())));
+        }
+    }
+
+    /** A handshake that has not completed gave the client no chance to log in. */
+    private boolean hasLingered() {
+        long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        return pipeline.timeoutMs() > 0 && ungranted.hasLingered(pipeline.sessionId(), pipeline.timeoutMs(), nowMs);
     }
 }

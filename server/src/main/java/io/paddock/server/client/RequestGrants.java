@@ -35,14 +35,13 @@ record RequestGrants(ClientAccess access) {
             case EXISTS -> unless(permitsStatOf(((Call.Exists) call).path()), call);
             case GET_DATA -> getData((Call.GetData) call);
             case GET_CHILDREN -> unless(access.permitsChildrenOf(((Call.GetChildren) call).path()), call);
-            case GET_ACL ->
-                unless(access.permits(Permission.READ | Permission.ADMIN, ((Call.GetAcl) call).path()), call);
+            case GET_ACL -> getAcl((Call.GetAcl) call);
             case COUNT_DESCENDANTS -> unless(permitsSubtree(((Call.CountDescendants) call).path()), call);
             case ADD_WATCH -> unless(permitsSubtree(((Call.AddWatch) call).path()), call);
             case MULTI_READ -> {
                 Call.MultiRead read = (Call.MultiRead) call;
                 yield new Call.MultiRead(
-                        read.parts().stream().map(this::applyTo).toList(), read.isSpoiled());
+                        read.parts().stream().map(this::partOfRead).toList(), read.isSpoiled());
             }
             case QUERIES -> {
                 Call.Queries read = (Call.Queries) call;
@@ -66,8 +65,20 @@ record RequestGrants(ClientAccess access) {
         if (KeeperExtensions.isForDiscovery(read.path()) && (access.grantedOn(read.path()) & Permission.READ) == 0) {
             return access.isEnforced() ? MISSING : read;
         }
+        if (access.isRecordAbove(read.path()) && !access.seesChildrenOf(read.path())) {
+            return access.isEnforced() ? new Call.Exists(read.path(), false) : read;
+        }
         boolean areFeatures = read.path().equals(ServerFeatures.PATH) && !read.watch();
         return unless(areFeatures || access.permitsChildrenOf(read.path()), read);
+    }
+
+    /** A client needs the ACL of its root's parent to know whether it may create that root. */
+    private Call getAcl(Call.GetAcl read) {
+        int needed = Permission.READ | Permission.ADMIN;
+        if ((access.grantedOn(read.path()) & needed) == 0 && access.seesStatOf(read.path())) {
+            return new Call.GetAcl(read.path(), access.isEnforced());
+        }
+        return unless(access.permits(needed, read.path()), read);
     }
 
     private boolean permitsStatOf(String path) {
@@ -78,6 +89,11 @@ record RequestGrants(ClientAccess access) {
 
     private boolean permitsSubtree(String path) {
         return access.permits(Permission.READ, path);
+    }
+
+    private Call partOfRead(Call part) {
+        Call replaced = applyTo(part);
+        return replaced instanceof Call.Exists ? DENIED : replaced;
     }
 
     private Query query(Query query) {

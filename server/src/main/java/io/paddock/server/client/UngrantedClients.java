@@ -2,12 +2,17 @@ package io.paddock.server.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.budget.MemoryBudget;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 
 /** The barred sessions and withheld watches of clients that lack a grant. Both have a limit for all clients together. Thread-safe. */
 public final class UngrantedClients {
     private static final int SESSIONS_MAX = 10_000;
+
+    /** A client that visits this many servers in turn returns to each within as many timeouts. */
+    private static final int VISIT_TIMEOUTS = 5;
 
     /** Withheld watches may take this part of the memory for clients. */
     private static final int WATCHES_IN_BUDGET = 8;
@@ -18,7 +23,12 @@ public final class UngrantedClients {
     private final Set<Long> barred = new LinkedHashSet<>();
 
     @GuardedBy("this")
+    private final Map<Long, Visits> visits = new LinkedHashMap<>();
+
+    @GuardedBy("this")
     private long watchBytes;
+
+    private record Visits(long firstMs, long lastMs) {}
 
     UngrantedClients(MemoryBudget budget) {
         this.budget = budget;
@@ -32,6 +42,28 @@ public final class UngrantedClients {
         }
     }
 
+    /**
+     * Records that a connection of a session has ended without a grant. Returns whether the session has had none here for
+     * its timeout, so that only such resumptions keep it alive.
+     */
+    synchronized boolean hasLingered(long session, int timeoutMs, long nowMs) {
+        Visits earlier = visits.remove(session);
+        // After a longer pause, the session has lived through a connection with a grant at another server.
+        long firstMs = earlier == null || nowMs - earlier.lastMs() > (long) VISIT_TIMEOUTS * timeoutMs
+                ? nowMs
+                : earlier.firstMs();
+        visits.put(session, new Visits(firstMs, nowMs));
+        if (visits.size() > SESSIONS_MAX) {
+            visits.remove(visits.keySet().iterator().next());
+        }
+        return nowMs - firstMs >= timeoutMs;
+    }
+
+    /** Records that a session has a grant. */
+    synchronized void granted(long session) {
+        visits.remove(session);
+    }
+
     synchronized boolean isBarred(long session) {
         return barred.contains(session);
     }
@@ -39,6 +71,7 @@ public final class UngrantedClients {
     /** Admits all sessions again, because the rules have changed. */
     synchronized void unbarAll() {
         barred.clear();
+        visits.clear();
     }
 
     /** Reserves memory for withheld watches. Returns false if there is none. */

@@ -92,6 +92,10 @@ public final class OperatorRequest {
         } else if (rights.getOrDefault("operator", "").equals("true")
                 && List.of("snapshot", "backup", "restore", "upload").contains(kind)) {
             message = "Another client has protected a znode or an upload that this request needs. " + LOG_IN;
+        } else if (kind.equals("past")
+                && rights.getOrDefault("trusted", "").equals("true")
+                && ServerExtension.hasAccessRules(server.zooKeeper())) {
+            message = "No access rule lets you read this subtree; 'access' shows the rules that apply to you";
         } else {
             message = NO_OPERATOR;
         }

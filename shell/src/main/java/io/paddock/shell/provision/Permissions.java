@@ -1,5 +1,6 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
@@ -165,9 +166,17 @@ public final class Permissions {
             boolean hasFailed = e.getResults().stream()
                     .limit(ops.size())
                     .anyMatch(result -> result instanceof OpResult.ErrorResult error && error.getErr() != 0);
-            return hasFailed ? e.code() : Code.OK;
+            return hasFailed && !isDeniedOnlyAsProbe(e.code(), ops.get(0)) ? e.code() : Code.OK;
         }
         throw new IllegalStateException("expected the root to have one version, but it has two");
+    }
+
+    /** Next to a tenant's root, the access rules deny the probe but not that root. */
+    private boolean isDeniedOnlyAsProbe(Code answer, Op first) throws KeeperException, InterruptedException {
+        return answer == Code.NOAUTH
+                && ZnodePaths.name(first.getPath()).equals(PROBE)
+                && ServerExtension.hasAccessRules(zooKeeper)
+                && ServerExtension.liesBeyondGrants(zooKeeper, ServerExtension.serverPath(zooKeeper, first.getPath()));
     }
 
     private Code attemptAcl(FetchedZnode znode) throws KeeperException, InterruptedException {

@@ -25,7 +25,7 @@ final class QuotaForecast {
         Set<String> touched =
                 ZnodePaths.withThoseAbove(steps.stream().map(PlanStep::path).toList());
         this.zooKeeper = zooKeeper;
-        this.quotas = new HashMap<>(HardQuota.read(zooKeeper, touched::contains));
+        this.quotas = new HashMap<>(HardQuota.read(zooKeeper, touched));
     }
 
     void add(PlanStep step) {

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
@@ -25,9 +25,9 @@ public record HardQuota(String serverPath, long znodesLeft, long bytesLeft) {
     /**
      * Returns the quotas that a client may read, by its own paths. The nearest one above its chroot has the path "/".
      *
-     * @param isWanted decides by such a path whether to look at a subtree
+     * @param wanted such paths of the subtrees to look at, with their ancestors
      */
-    public static Map<String, HardQuota> read(ZooKeeper zooKeeper, Predicate<String> isWanted)
+    public static Map<String, HardQuota> read(ZooKeeper zooKeeper, Set<String> wanted)
             throws KeeperException, InterruptedException {
         if (!(zooKeeper instanceof SizeCheckingClient client)) {
             return Map.of();
@@ -35,11 +35,17 @@ public record HardQuota(String serverPath, long znodesLeft, long bytesLeft) {
         String chroot = client.serverPath("/").equals("/") ? "" : client.serverPath("/");
         Map<String, HardQuota> quotas = new HashMap<>();
         Deque<String> pending = new ArrayDeque<>(List.of(""));
+        boolean hasRules = ServerExtension.hasAccessRules(client);
         while (!pending.isEmpty()) {
             String path = pending.remove();
             boolean isBelow = path.startsWith(chroot + "/");
             String own = isBelow ? path.substring(chroot.length()) : "/";
-            if (!isWanted.test(own) || !(isBelow || (chroot + "/").startsWith(path + "/"))) {
+            if (!wanted.contains(own) || !(isBelow || (chroot + "/").startsWith(path + "/"))) {
+                continue;
+            }
+            if (hasRules && ServerExtension.liesBeyondGrants(client, Quotas.quotaPath(path))) {
+                // A tenant may read the quotas of its subtrees, but not list their ancestors.
+                pending.addAll(childrenOnTheWay(path, chroot, wanted));
                 continue;
             }
             try {
@@ -53,6 +59,15 @@ public record HardQuota(String serverPath, long znodesLeft, long bytesLeft) {
             }
         }
         return quotas;
+    }
+
+    private static List<String> childrenOnTheWay(String path, String chroot, Set<String> wanted) {
+        return wanted.stream()
+                .map(own -> own.equals("/") ? chroot : chroot + own)
+                .filter(full -> full.startsWith(path + "/"))
+                .map(full -> full.substring(0, (full + "/").indexOf('/', path.length() + 1)))
+                .distinct()
+                .toList();
     }
 
     /** Returns the room after a write. */

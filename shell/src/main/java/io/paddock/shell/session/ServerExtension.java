@@ -2,6 +2,7 @@ package io.paddock.shell.session;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,14 @@ public final class ServerExtension {
     /** Returns whether the server has access rules. */
     public static boolean hasAccessRules(ZooKeeper client) throws KeeperException, InterruptedException {
         return of(client, "access.rules").isPresent();
+    }
+
+    /** Returns whether the server has access rules, and they grant this client nothing on a path of the server. */
+    public static boolean liesBeyondGrants(ZooKeeper client, String serverPath)
+            throws KeeperException, InterruptedException {
+        String request = "access/" + HexFormat.of().formatHex(serverPath.getBytes(StandardCharsets.UTF_8));
+        return hasAccessRules(client)
+                && "".equals(values(readReserved(client, request)).get("granted"));
     }
 
     /** Returns the values in lines {@code key=value}, or nothing for no data. */

@@ -14,6 +14,8 @@ import io.paddock.server.security.rules.ClientAccess;
 import io.paddock.server.security.rules.Denial;
 import io.paddock.server.security.rules.Denials;
 import io.paddock.server.security.rules.Rule;
+import io.paddock.tree.Znode;
+import io.paddock.tree.ZnodeOwner;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +25,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Tells clients what the access rules grant, and operators what they have denied. Thread-safe. */
 public record AccessReport(AccessControl control) {
@@ -30,6 +34,8 @@ public record AccessReport(AccessControl control) {
     private static final int CHARS_MAX = 160_000;
 
     private static final int IDENTITIES_MAX = 16;
+    private static final int PARENTS_MAX = 1000;
+    private static final int PARENTS_SHOWN_MAX = 20;
 
     /**
      * Describes the rules for the sender, or for other identities.
@@ -114,7 +120,41 @@ public record AccessReport(AccessControl control) {
         Optional<AccessControl.Version> version = control.current();
         List<Denial> rows = version.map(found -> found.denials().all()).orElse(List.of());
         return new ListDenials.Reply(
-                control.mode(), version.map(AccessControl.Version::sinceMs).orElse(0L), rows.size(), rows);
+                control.mode(),
+                version.map(AccessControl.Version::sinceMs).orElse(0L),
+                rows.size() + version.map(found -> found.denials().forgotten()).orElse(0),
+                rows);
+    }
+
+    /**
+     * Returns a line for each parent of a subtree that its tenant needs and cannot create, if it is missing or can vanish.
+     *
+     * @param znodes returns the znode at a path; may wait for the disk
+     */
+    public String unsafeParents(Function<String, Znode> znodes) {
+        return control.current().stream()
+                .flatMap(version -> version.rules().all().stream())
+                .filter(rule -> (rule.permissions() & Permission.CREATE) != 0 && !ZnodePath.isRoot(rule.path()))
+                .filter(rule -> (control.of(List.of(rule.identity())).grantedOn(ZnodePath.parentOf(rule.path()))
+                                & Permission.CREATE)
+                        == 0)
+                .map(rule -> ZnodePath.parentOf(rule.path()))
+                .distinct()
+                .limit(PARENTS_MAX)
+                .flatMap(parent ->
+                        troubleOf(znodes.apply(parent))
+                                .map(trouble -> "parent=" + trouble + "\t" + parent + "\n")
+                                .stream())
+                .limit(PARENTS_SHOWN_MAX)
+                .collect(Collectors.joining());
+    }
+
+    private static Optional<String> troubleOf(Znode parent) {
+        if (!parent.exists()) {
+            return Optional.of("missing");
+        }
+        boolean isPersistent = ZnodeOwner.kindOf(parent.stat().owner()) == ZnodeOwner.Kind.PERSISTENT;
+        return isPersistent ? Optional.empty() : Optional.of("temporary");
     }
 
     /** Returns a line for each server, and one for each client and subtree with the sum of all servers. */

@@ -352,9 +352,9 @@ final class Exchange implements AutoCloseable {
         return server.permissions().of(path, identities());
     }
 
-    /** Returns whether a client without any identity may read a znode. */
-    boolean isPublic(String path) throws Failure {
-        return (server.permissions().of(path, List.of()).orElse(0) & Permission.READ) != 0;
+    /** Returns whether the ACL of a znode lets a client without any identity read it. */
+    boolean isPublic(String path) {
+        return server.permissions().isPublic(path);
     }
 
     /** Returns the stat of a znode with its kind, regardless of its ACL, or nothing if it does not exist or the access rules hide it. */

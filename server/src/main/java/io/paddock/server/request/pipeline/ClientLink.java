@@ -1,6 +1,7 @@
 package io.paddock.server.request.pipeline;
 
 import io.paddock.outcome.Change;
+import io.paddock.server.request.wire.Call;
 import java.util.concurrent.Executor;
 
 /** The connection below a {@link RequestPipeline}. Thread-safe unless stated otherwise. */
@@ -58,6 +59,9 @@ public interface ClientLink {
     default boolean mayHear(Change change) {
         return true;
     }
+
+    /** Takes the one-shot watches that an event without a grant has used up. The caller holds the publish lock. */
+    default void withhold(Call.SetWatches watches) {}
 
     /** Called when a request of {@code requestBytes} was answered. The caller holds the publish lock. */
     void answered(int requestBytes);

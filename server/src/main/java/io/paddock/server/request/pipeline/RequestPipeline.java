@@ -17,6 +17,7 @@ import io.paddock.server.request.UnloadedRecords;
 import io.paddock.server.request.pipeline.ClientLink.Shortage;
 import io.paddock.server.request.read.ClientReads;
 import io.paddock.server.request.read.LongReplies;
+import io.paddock.server.request.read.WatchCatchUp;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OpCode;
 import io.paddock.server.request.wire.Outbox;
@@ -492,7 +493,11 @@ public final class RequestPipeline implements ConnectedClient {
 
     @Override
     public boolean event(Change change, Outbox.Frame event) {
-        if (isClosed || !AccessCheck.allows(change.readers(), Permission.READ, identities) || !link.mayHear(change)) {
+        if (isClosed || !AccessCheck.allows(change.readers(), Permission.READ, identities)) {
+            return false;
+        }
+        if (!link.mayHear(change)) {
+            WatchCatchUp.forMissed(change, parts.state().watches(), this).ifPresent(link::withhold);
             return false;
         }
         parts.statistics().eventMade(sendFrame(event));

@@ -200,7 +200,7 @@ public final class ClientReads {
             return missing(ColdKey.Part.ZNODE, call.path());
         }
         Znode znode = features.overAt(call.path(), found.get());
-        if (znode.exists() && !mayRead(znode, read)) {
+        if (znode.exists() && (read.opCode() != OpCode.EXISTS || !mayRead(znode, read))) {
             return error(read, ErrorCode.NO_AUTH);
         }
         if (call.watch() && !watch(call.path(), WatchKind.DATA)) {
@@ -292,7 +292,7 @@ public final class ClientReads {
         if (!AccessCheck.allows(znode.acl(), Permission.READ | Permission.ADMIN, read.identities())) {
             return error(read, ErrorCode.NO_AUTH);
         }
-        boolean seesAll = AccessCheck.allows(znode.acl(), Permission.ADMIN, read.identities());
+        boolean seesAll = !call.hidesHashes() && AccessCheck.allows(znode.acl(), Permission.ADMIN, read.identities());
         List<AclEntry> entries = seesAll
                 ? znode.acl().entries()
                 : znode.acl().entries().stream().map(ClientReads::masked).toList();

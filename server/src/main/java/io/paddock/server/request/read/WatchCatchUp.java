@@ -25,7 +25,7 @@ import java.util.Set;
  *
  * <p>The caller holds the publish lock.
  */
-final class WatchCatchUp {
+public final class WatchCatchUp {
 
     /** The number of watches in a portion, after which others have their turn. */
     static final int PORTION = 250;
@@ -59,6 +59,29 @@ final class WatchCatchUp {
         this.relativeZxid = call.relativeZxid();
         this.paths = List.of(call.data(), call.exist(), call.child(), call.persistent(), call.recursive());
         skipEmpty();
+    }
+
+    /** Returns the request that restores the one-shot watches of a client which a change is about to use up, if any. */
+    public static Optional<Call.SetWatches> forMissed(
+            Change change, WatchTable<ConnectedClient> watches, ConnectedClient client) {
+        Change.Kind kind = change.kind();
+        boolean hasData =
+                kind != Change.Kind.CHILDREN_CHANGED && watches.contains(change.path(), WatchKind.DATA, client);
+        boolean hasChildren = (kind == Change.Kind.CHILDREN_CHANGED || kind == Change.Kind.DELETED)
+                && watches.contains(change.path(), WatchKind.CHILDREN, client);
+        if (!hasData && !hasChildren) {
+            return Optional.empty();
+        }
+        List<String> path = List.of(change.path());
+        List<String> none = List.of();
+        return Optional.of(new Call.SetWatches(
+                change.zxid() - 1,
+                hasData && kind != Change.Kind.CREATED ? path : none,
+                hasData && kind == Change.Kind.CREATED ? path : none,
+                hasChildren ? path : none,
+                none,
+                none,
+                false));
     }
 
     /** Returns whether this belongs to the request. */

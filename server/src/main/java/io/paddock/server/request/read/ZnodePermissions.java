@@ -41,6 +41,12 @@ public final class ZnodePermissions {
                 : OptionalInt.empty();
     }
 
+    /** Returns whether the ACL of a znode lets everybody read it. */
+    public boolean isPublic(String path) {
+        Znode znode = state.read(store -> read(store, path));
+        return znode.exists() && AccessCheck.allows(znode.acl(), Permission.READ, List.of());
+    }
+
     /** Returns the stat as it is stored, or nothing if the znode does not exist. Checks no ACL. */
     public Optional<ZnodeStat> stat(String path) {
         Znode znode = state.read(store -> read(store, path));

@@ -132,7 +132,7 @@ public sealed interface Call {
         }
     }
 
-    /** Opcode 3. */
+    /** Opcode 3. In place of a getData that lacks a grant, it fails with NoNode or NoAuth. */
     record Exists(String path, boolean watch) implements Call {
         @Override
         public Kind kind() {
@@ -156,8 +156,17 @@ public sealed interface Call {
         }
     }
 
-    /** Opcode 6. */
-    record GetAcl(String path) implements Call {
+    /**
+     * Opcode 6.
+     *
+     * @param hidesHashes whether the access rules do that, whatever the ACL permits
+     */
+    record GetAcl(String path, boolean hidesHashes) implements Call {
+        /** Creates one as it arrives. */
+        public GetAcl(String path) {
+            this(path, false);
+        }
+
         @Override
         public Kind kind() {
             return Kind.GET_ACL;

@@ -1,14 +1,17 @@
 package io.paddock.server.security.rules;
 
 import io.paddock.acl.AclScheme;
+import io.paddock.acl.DigestIds;
 import io.paddock.acl.Identity;
 import io.paddock.acl.IpRange;
 import io.paddock.path.ZnodePath;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
 
@@ -30,6 +33,7 @@ public final class AccessRules {
     /** An address range has the key of {@link IpRange#prefixOf}. */
     private final Map<Identity, GrantedPaths> byIdentity = new HashMap<>();
 
+    private final Set<String> digestUsers = new HashSet<>();
     private final TreeSet<Integer> prefixLengths = new TreeSet<>();
 
     AccessRules(List<Rule> rules, boolean isTrial) {
@@ -44,6 +48,8 @@ public final class AccessRules {
                 grouped.computeIfAbsent(SASL_SUPER, first -> new ArrayList<>()).add(rule);
             } else if (key.scheme().equals(AclScheme.IP)) {
                 prefixLengths.add(key.id().length());
+            } else if (key.scheme().equals(AclScheme.DIGEST)) {
+                digestUsers.add(DigestIds.userOf(key.id()));
             }
         }
         grouped.forEach((identity, own) -> byIdentity.put(identity, new GrantedPaths(own)));
@@ -100,6 +106,13 @@ public final class AccessRules {
                 .toList();
     }
 
+    /** Returns whether rules name this user of the scheme digest, but only with other passwords. */
+    boolean isWrongPassword(Identity identity) {
+        return identity.scheme().equals(AclScheme.DIGEST)
+                && digestUsers.contains(DigestIds.userOf(identity.id()))
+                && !byIdentity.containsKey(identity);
+    }
+
     /** Returns the subtrees of each identity that has any. */
     List<GrantedPaths> pathsOf(List<Identity> identities) {
         List<GrantedPaths> found = new ArrayList<>();
@@ -128,7 +141,7 @@ public final class AccessRules {
     }
 
     /**
-     * Returns the subtree under which a report lists a path: its highest ancestor without a rule further down, or the
+     * Returns the subtree whose denials share a row with those of a path: its highest ancestor without a rule further down, or the
      * path itself.
      */
     String subtreeOf(String path) {

@@ -1,6 +1,7 @@
 package io.paddock.server.security.rules;
 
 import io.paddock.acl.Permission;
+import io.paddock.past.PastQuery;
 import io.paddock.path.ZnodePath;
 import io.paddock.quota.QuotaPaths;
 import java.util.List;
@@ -15,6 +16,8 @@ import java.util.Optional;
 public final class ClientAccess {
     /** That of a super user, and of every client on a server without rules. */
     public static final ClientAccess UNRESTRICTED = new ClientAccess(List.of(), false, Optional.empty());
+
+    private static final String RECORD = "/" + PastQuery.MARKER;
 
     private final List<GrantedPaths> granted;
     private final boolean isListed;
@@ -91,7 +94,12 @@ public final class ClientAccess {
 
     /** Returns whether the client may learn whether a znode exists, and its stat. */
     public boolean seesStatOf(String path) {
-        return (grantedOn(path) & Permission.READ) != 0 || leadsToGrant(path);
+        return (grantedOn(path) & Permission.READ) != 0 || leadsToGrant(path) || isRecordAbove(path);
+    }
+
+    /** Provisioning must know whether a source owns one of the ancestors. */
+    public boolean isRecordAbove(String path) {
+        return path.endsWith(RECORD) && leadsToGrant(ZnodePath.parentOf(path));
     }
 
     /** Returns whether the client may learn the data of one znode, and the names of its children. */
@@ -119,7 +127,7 @@ public final class ClientAccess {
 
     /** Decides a request that shows only whether a znode exists, and its stat. */
     public boolean permitsStatOf(String path) {
-        return seesStatOf(path) || (path.equals(ZnodePath.ROOT) ? permitsAnything() : deny(Permission.READ, path));
+        return seesStatOf(path) || (path.equals(ZnodePath.ROOT) ? permitsAnything() : deny(Denials.STAT, path));
     }
 
     /** Decides a request that every client with a grant may send. */
@@ -139,7 +147,8 @@ public final class ClientAccess {
 
     /** A report must not suggest a rule for what any rule would permit. */
     private boolean deny(int permissions, String path) {
-        boolean needsAnyRule = isStranger() && permissions == Permission.READ && path.equals(ZnodePath.CONFIG);
+        boolean needsAnyRule =
+                isStranger() && (permissions & (Permission.READ | Denials.STAT)) != 0 && path.equals(ZnodePath.CONFIG);
         return needsAnyRule ? permitsAnything() : denials.orElseThrow().add(permissions, path);
     }
 }

@@ -4,7 +4,7 @@ package io.paddock.server.security.rules;
  * The requests of a client in a subtree that had no grant.
  *
  * @param client its users, or its address if it has none
- * @param subtree empty for the denials of a client that would need any rule at all
+ * @param subtree the smallest one that has all their paths; empty for the denials of a client that would need any rule at all
  * @param permissions those that were missing
  * @param address from which the last request came
  * @param path that of the last request, shortened

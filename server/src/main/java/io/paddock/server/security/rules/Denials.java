@@ -4,6 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.DigestIds;
 import io.paddock.acl.Identity;
+import io.paddock.acl.Permission;
+import io.paddock.path.ZnodePath;
 import io.paddock.server.process.Printable;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Counts what one version of the rules has denied, by client and subtree. Thread-safe; no method logs or waits. */
@@ -20,6 +23,13 @@ public final class Denials {
     /** Beyond this number, the row that has not grown for the longest time is forgotten. */
     static final int ROWS_MAX = 1000;
 
+    /** Stands for the permission to see a stat, which a rule for a descendant gives too. */
+    static final int STAT = Permission.ALL + 1;
+
+    /** Znodes with a number or a UUID in their names share a row. */
+    private static final Pattern UNIQUE_END = Pattern.compile("[0-9a-f-]{10,}$");
+
+    private static final int ROWS_FORGOTTEN_MAX = 1_000_000;
     private static final int TEXT_CHARS_MAX = 200;
     private static final Set<String> USERS = Set.of(AclScheme.DIGEST, AclScheme.SASL, AclScheme.X509);
 
@@ -31,6 +41,9 @@ public final class Denials {
 
     @GuardedBy("this")
     private final Set<Key> unlogged = new LinkedHashSet<>();
+
+    @GuardedBy("this")
+    private int forgotten;
 
     private record Key(String client, String subtree) {}
 
@@ -61,13 +74,20 @@ public final class Denials {
          * @param permissions 0 if the client needs any rule at all
          */
         boolean add(int permissions, String path) {
-            String client = name.isEmpty() ? nameOf(identities) : name;
+            String client = name.isEmpty() ? nameOf(identities) + remarkOn(identities) : name;
             name = client;
-            String subtree = permissions == 0 ? "" : rules.subtreeOf(path);
-            record(new Denial(client, subtree, permissions, 1, addressOf(identities), shortened(path)));
+            String group = permissions == 0 ? "" : rules.subtreeOf(path);
+            boolean isShown = path.length() <= TEXT_CHARS_MAX && ZnodePath.isLegal(path);
+            record(
+                    new Key(client, UNIQUE_END.matcher(group).replaceFirst("*")),
+                    new Denial(client, isShown ? path : group, permissions, 1, addressOf(identities), shortened(path)));
             onDenial.run();
             return isTrial();
         }
+    }
+
+    private String remarkOn(List<Identity> identities) {
+        return identities.stream().anyMatch(rules::isWrongPassword) ? " (wrong password)" : "";
     }
 
     /** Returns the users of a client without the hashes of their passwords, or its address if it has none. */
@@ -96,16 +116,47 @@ public final class Denials {
         return text.length() > TEXT_CHARS_MAX ? text.substring(0, TEXT_CHARS_MAX) + "..." : text;
     }
 
-    private synchronized void record(Denial denial) {
-        Key key = new Key(denial.client(), denial.subtree());
-        if (rows.merge(key, denial, Denial::plus).count() == 1) {
+    private synchronized void record(Key key, Denial denial) {
+        if (rows.merge(key, denial, Denials::merged).count() == 1) {
             unlogged.add(key);
         }
         if (rows.size() > ROWS_MAX) {
             Key oldest = rows.keySet().iterator().next();
             rows.remove(oldest);
             unlogged.remove(oldest);
+            forgotten += forgotten < ROWS_FORGOTTEN_MAX ? 1 : 0;
         }
+    }
+
+    /** The result names the smallest subtree whose rule would permit both. */
+    private static Denial merged(Denial earlier, Denial later) {
+        String common = earlier.subtree();
+        int permissions = earlier.permissions() | later.permissions();
+        if (isMetAbove(earlier, later) || isMetAbove(later, earlier)) {
+            Denial deeper = isMetAbove(earlier, later) ? later : earlier;
+            common = deeper.subtree();
+            permissions = deeper.permissions();
+        } else {
+            while (!common.isEmpty() && !ZnodePath.isWithin(later.subtree(), common)) {
+                common = ZnodePath.parentOf(common);
+            }
+            permissions = readingStats(permissions);
+        }
+        return new Denial(
+                later.client(), common, permissions, earlier.count() + later.count(), later.address(), later.path());
+    }
+
+    private static boolean isMetAbove(Denial above, Denial below) {
+        return above.permissions() == STAT && ZnodePath.isWithin(below.subtree(), above.subtree());
+    }
+
+    private static int readingStats(int permissions) {
+        return (permissions & STAT) == 0 ? permissions : (permissions & Permission.ALL) | Permission.READ;
+    }
+
+    /** Returns the number of rows that were forgotten for lack of space. */
+    public synchronized int forgotten() {
+        return forgotten;
     }
 
     /** Returns all rows, the most frequent first. */
@@ -130,6 +181,11 @@ public final class Denials {
 
     private static Denial printable(Denial row) {
         return new Denial(
-                row.client(), row.subtree(), row.permissions(), row.count(), row.address(), Printable.of(row.path()));
+                row.client(),
+                row.subtree(),
+                readingStats(row.permissions()),
+                row.count(),
+                row.address(),
+                Printable.of(row.path()));
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Acl;
 import io.paddock.acl.AclEntry;
+import io.paddock.acl.DigestIds;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.server.config.ConfigException;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.Random;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -195,8 +197,36 @@ final class AccessControlTest {
         assertThat(control.current().orElseThrow().denials().all())
                 .containsExactlyInAnyOrder(
                         new Denial("sasl:ann", "/tenants/ann", 3, 2, "10.0.0.7", "/tenants/ann/c\\t"),
-                        new Denial("sasl:ann", "/other", Permission.DELETE, 1, "10.0.0.7", "/other/a"),
+                        new Denial("sasl:ann", "/other/a", Permission.DELETE, 1, "10.0.0.7", "/other/a"),
                         new Denial("sasl:ann", "", 0, 1, "10.0.0.7", ""));
+    }
+
+    @Test
+    void aRowNamesTheSmallestSubtreeThatItsClientNeeds() throws Exception {
+        AccessControl control = open("mode trial");
+        ClientAccess access = control.of(ANN);
+
+        access.permitsStatOf("/tenants");
+        access.permits(Permission.CREATE, "/tenants/ann/a");
+        access.permits(Permission.WRITE, "/tenants/ann/b");
+        access.permitsStatOf("/tenants");
+        access.permits(Permission.CREATE, "/probe-" + new UUID(1, 2));
+        access.permits(Permission.CREATE, "/probe-" + new UUID(3, 4));
+
+        assertThat(control.current().orElseThrow().denials().all())
+                .map(row -> row.subtree() + " " + Permission.letters(row.permissions()) + " " + row.count())
+                .containsExactly("/tenants/ann cw 4", "/ c 2");
+    }
+
+    @Test
+    void aRowTellsAWrongPasswordFromAMissingRule() throws Exception {
+        AccessControl control = open("digest:" + DigestIds.idOf("ann:right", DigestIds.DEFAULT_ALGORITHM) + " /a r");
+
+        control.of(List.of(new Identity("digest", "ann:wrong"))).permits(Permission.READ, "/a");
+
+        assertThat(control.current().orElseThrow().denials().all())
+                .map(Denial::client)
+                .containsExactly("digest:ann (wrong password)");
     }
 
     @Test
@@ -211,5 +241,6 @@ final class AccessControlTest {
         assertThat(control.current().orElseThrow().denials().all())
                 .hasSize(Denials.ROWS_MAX)
                 .allMatch(row -> row.toString().length() < 600);
+        assertThat(control.current().orElseThrow().denials().forgotten()).isEqualTo(2 * Denials.ROWS_MAX);
     }
 }

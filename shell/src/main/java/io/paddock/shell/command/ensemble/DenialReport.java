@@ -11,6 +11,26 @@ import java.util.List;
 final class DenialReport {
     private final List<Server> servers;
     private final List<Denial> denials;
+    private final List<Parent> parents;
+
+    /** The parent of a tenant's root, which is {@code missing} or {@code temporary}. */
+    private record Parent(String trouble, String path) {
+        static Parent parse(String text) {
+            String[] fields = text.split("\t", 2);
+            return new Parent(fields[0], fields[1]);
+        }
+
+        Json json() {
+            return Json.object("path", Json.string(path)).and("trouble", Json.string(trouble));
+        }
+
+        String text() {
+            return trouble.equals("missing")
+                    ? "Warning: " + path + " is missing, and the tenants below it may not create it"
+                    : "Warning: " + path + " vanishes without children, and the tenants below it may not create it."
+                            + " Keep a persistent child in it";
+        }
+    }
 
     /** @param more the number of its rows that the report lacks */
     private record Server(int id, String mode, long sinceMs, int more) {
@@ -60,6 +80,7 @@ final class DenialReport {
     DenialReport(List<String> lines) {
         servers = OperatorRequest.values(lines, "server").map(Server::parse).toList();
         denials = OperatorRequest.values(lines, "denial").map(Denial::parse).toList();
+        parents = OperatorRequest.values(lines, "parent").map(Parent::parse).toList();
     }
 
     void print(Output output) {
@@ -67,6 +88,9 @@ final class DenialReport {
             output.json(Json.object(
                             "denials",
                             Json.array(denials.stream().map(Denial::json).toList()))
+                    .and(
+                            "parents",
+                            Json.array(parents.stream().map(Parent::json).toList()))
                     .and(
                             "servers",
                             Json.array(servers.stream().map(Server::json).toList())));
@@ -86,5 +110,6 @@ final class DenialReport {
             table.print(output);
         }
         servers.forEach(server -> output.line(server.text()));
+        parents.forEach(parent -> output.remark(parent.text()));
     }
 }

@@ -151,15 +151,22 @@ public final class HealthCommand implements ShellCommand {
             remarks.add(
                     "None of these servers serves clients. Start a majority of the ensemble; the console of a running server shows which servers it reaches.");
         }
+        boolean isDenied = false;
         for (ServerReport server : serving) {
             try (OtherSession session = call.session().openWithoutRoot(server.address())) {
                 Optional<HealthReport> report = HealthReport.read(session);
                 if (report.isPresent()) {
                     return report;
                 }
+            } catch (KeeperException.NoAuthException stranger) {
+                // --operator logs in at only one of the servers.
+                isDenied = true;
             } catch (KeeperException | ShellFailure e) {
                 remarks.add(server.name() + " cannot list the problems of the ensemble: " + e.getMessage());
             }
+        }
+        if (isDenied) {
+            remarks.add("No access rule lets you list the problems of the ensemble. Log in with --auth or --operator.");
         }
         return Optional.empty();
     }

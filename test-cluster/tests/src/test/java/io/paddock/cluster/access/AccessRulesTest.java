@@ -49,6 +49,7 @@ final class AccessRulesTest {
                 .embedded()
                 .withSteadyLeader()
                 .withConfig("maxClientCnxns", "0")
+                .withConfig("enforceQuota", "true")
                 .withConfig("minSessionTimeout", String.valueOf(SHORT_MS))
                 .withConfig("maxSessionTimeout", String.valueOf(LONG_MS))
                 .withConfig("DigestAuthenticationProvider.superDigest", idOf("super")));
@@ -162,6 +163,89 @@ final class AccessRulesTest {
     }
 
     @Test
+    void aStrangerCannotKeepASessionAliveByResumingIt() throws Exception {
+        try (RawClient stranger = logIn("guess", SHORT_MS)) {
+            assertThat(resume(stranger.session()))
+                    .map(HandshakeReply::isAccepted)
+                    .hasValue(true);
+
+            soon().await("the end of the session", () -> {
+                try {
+                    return resume(stranger.session())
+                            .filter(reply -> !reply.isAccepted())
+                            .isPresent();
+                } catch (IOException barred) {
+                    return false;
+                }
+            });
+        }
+    }
+
+    @Test
+    void aTenantProvisionsItsSubtreesAndLeavesNoDenial() throws Exception {
+        use(RULES + rule("kim", "/tenants/kim"));
+        String source =
+                Files.writeString(directory.resolve("kim.yaml"), "a: 1\nb: 2\n").toString();
+
+        assertThat(shell("kim", "apply", source, "--root", "/tenants/kim", "--yes", "--no-backup"))
+                .contains("Applied 3 changes");
+        shell("kim", "-c", "rm -r /tenants/kim; create /tenants/kim; create /tenants/kim/t");
+        assertThat(shell("kim", "apply", source, "--root", "/tenants/kim/t", "--yes", "--no-backup"))
+                .contains("Applied 2 changes");
+        shell("super", "setquota", "-N", "6", "/tenants/kim");
+        assertThat(shell("kim", "apply", source, "--root", "/tenants/kim/u", "--yes", "--no-backup"))
+                .contains("would exceed the hard quota");
+        assertThat(shell("kim", "ls", "/tenants/kim")).isEqualTo("[t]\n");
+
+        assertThat(shell("super", "access", "denials")).doesNotContain("kim");
+    }
+
+    @Test
+    void aTenantLearnsOnlyThatASourceOwnsAnAncestor() throws Exception {
+        use(RULES + rule("kim", "/owned/kim"));
+        shell(
+                "super",
+                "-c",
+                "create /owned; create /owned/.provisioned planted world:anyone:cdrwa,digest:" + idOf("bob") + ":r");
+        try (RawClient kim = logIn("kim", LONG_MS)) {
+            assertThat(codeOf(kim, Requests.getData(1, "/.provisioned"))).isEqualTo(Code.NONODE);
+            assertThat(codeOf(kim, Requests.getData(2, "/owned/.provisioned"))).isEqualTo(Code.NOAUTH);
+            assertThat(kim.call(KeeperRequests.multiRead(List.of(Requests.getData(3, "/owned/.provisioned"))), soon())
+                            .body()
+                            .text())
+                    .doesNotContain("planted");
+            assertThat(shell("kim", "getAcl", "/owned/.provisioned")).contains("bob:x");
+        }
+    }
+
+    @Test
+    void theReportWarnsOfAParentThatATenantCouldNotCreate() throws Exception {
+        use(RULES + rule("kim", "/absent/kim") + rule("kim", "/container/kim"));
+        shell("super", "create", "-c", "/container");
+
+        assertThat(shell("super", "access", "denials"))
+                .contains("/absent is missing", "/container vanishes")
+                .doesNotContain("/tenants ");
+    }
+
+    @Test
+    void aOneShotWatchOutlastsASlipInTheFile() throws Exception {
+        use(RULES + rule("ann", "/shared"));
+        try (RawClient ann = logIn("ann", LONG_MS)) {
+            ann.call(Requests.watchData(1, "/shared"), soon());
+            use(RULES + rule("ann", "/shraed"));
+            shell("super", "set", "/shared", "missed");
+            ann.call(Requests.sync(2, "/"), soon());
+            assertThat(ann.events()).isEmpty();
+
+            use(RULES + rule("ann", "/shared"));
+            ann.call(Requests.sync(3, "/"), soon());
+
+            assertThat(ann.events()).extracting(Received.Event::path).containsExactly("/shared");
+        }
+    }
+
+    @Test
     void aTenantCreatesItsRootAndMeetsOnlyExistingAncestors() throws Exception {
         use(RULES + rule("eve", "/tenants/eve") + rule("eve", "/missing/eve"));
         try (RawClient eve = logIn("eve", LONG_MS)) {
@@ -235,7 +319,7 @@ final class AccessRulesTest {
         }
     }
 
-    private static Optional<HandshakeReply> resume(HandshakeReply session) throws Exception {
+    private static Optional<HandshakeReply> resume(HandshakeReply session) throws IOException, InterruptedException {
         try (RawClient client = RawClient.connect(ensemble.server(1).address())) {
             return client.handshake(Handshake.forSession(session, SHORT_MS, 0), soon());
         }

@@ -37,7 +37,7 @@ final class RuledWays {
     enum Need {
         STAT,
         READ,
-        READ_OR_ADMIN,
+        ACL,
         WRITE,
         DELETE,
         ADMIN,
@@ -51,7 +51,7 @@ final class RuledWays {
             return switch (this) {
                 case STAT -> rules.grants(tenant, "r", path) || rules.leadsToOne(tenant, path);
                 case READ -> rules.grants(tenant, "r", path);
-                case READ_OR_ADMIN -> rules.grants(tenant, "ra", path);
+                case ACL -> rules.grants(tenant, "ra", path) || rules.leadsToOne(tenant, path);
                 case WRITE -> rules.grants(tenant, "w", path);
                 case DELETE -> rules.grants(tenant, "d", path);
                 case ADMIN -> rules.grants(tenant, "a", path);
@@ -89,7 +89,7 @@ final class RuledWays {
                 frame("getData", Need.READ, path -> Requests.getData(1, path)),
                 frame("getChildren", Need.READ, path -> Requests.getChildren(1, path)),
                 frame("getChildren2", Need.READ, path -> request(OpCode.GET_CHILDREN_2, of(path).bool(false))),
-                frame("getAcl", Need.READ_OR_ADMIN, path -> request(OpCode.GET_ACL, of(path))),
+                frame("getAcl", Need.ACL, path -> request(OpCode.GET_ACL, of(path))),
                 frame("count", Need.READ, path -> request(OpCode.GET_ALL_CHILDREN_NUMBER, of(path))),
                 frame("addWatch", Need.READ, path -> request(OpCode.ADD_WATCH, of(path).int32(0))),
                 frame("addWatch, recursive", Need.READ, path -> Requests.watchTree(1, path)),
@@ -146,7 +146,7 @@ final class RuledWays {
                 route("GET /v1/znodes%s?encoding=none", Need.STAT, ""),
                 route("POST /v1/znodes%s", Need.CREATE, ""),
                 route("DELETE /v1/znodes%s?recursive=true", Need.DELETE, ""),
-                route("GET /v1/acls%s", Need.READ_OR_ADMIN, ""),
+                route("GET /v1/acls%s", Need.ACL, ""),
                 route("PUT /v1/acls%s", Need.ADMIN, acl),
                 route("GET /v1/trees%s", Need.READ, ""),
                 route("GET /v1/search%s?name=a", Need.READ, ""),
