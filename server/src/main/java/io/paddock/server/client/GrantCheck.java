@@ -182,7 +182,7 @@ final class GrantCheck {
     private void dismiss() {
         isDismissed = true;
         if (session == Session.IN_USE) {
-            ungranted.bar(pipeline.sessionId());
+            ungranted.bar(pipeline.sessionId(), pipeline.timeoutMs(), UngrantedClients.nowMs());
         }
         refusals.refuse(Refusal.NO_GRANT, Denials.nameOf(pipeline.identities()));
     }
@@ -201,7 +201,7 @@ final class GrantCheck {
         if (session == Session.UNUSED) {
             pipeline.expireSession();
         } else if (hasLingered()) {
-            ungranted.bar(pipeline.sessionId());
+            ungranted.bar(pipeline.sessionId(), pipeline.timeoutMs(), UngrantedClients.nowMs());
         } else {
             return;
         }
@@ -210,9 +210,10 @@ final class GrantCheck {
         }
     }
 
-    /** A handshake that has not completed gave the client no chance to log in. */
+    /** A handshake that has not completed gave no chance to log in, and the owner of an ephemeral has had a grant. */
     private boolean hasLingered() {
-        long nowMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-        return pipeline.timeoutMs() > 0 && ungranted.hasLingered(pipeline.sessionId(), pipeline.timeoutMs(), nowMs);
+        return pipeline.timeoutMs() > 0
+                && !pipeline.hasEphemerals(pipeline.sessionId())
+                && ungranted.hasLingered(pipeline.sessionId(), pipeline.timeoutMs(), UngrantedClients.nowMs());
     }
 }

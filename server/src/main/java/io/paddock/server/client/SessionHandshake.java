@@ -110,7 +110,8 @@ final class SessionHandshake {
         if (blocked.isPresent() && pipeline.hasEphemerals(hello.sessionId())) {
             return refuse(Refusal.BLOCKED, blocked.get().text());
         }
-        if (gate.ungranted().isBarred(hello.sessionId()) && pipeline.isAlive(hello.sessionId())) {
+        if (gate.ungranted().isBarred(hello.sessionId(), UngrantedClients.nowMs())
+                && pipeline.isAlive(hello.sessionId())) {
             return refuse(Refusal.NO_GRANT, "its session 0x" + Long.toHexString(hello.sessionId()));
         }
         // This check comes before the session moves, so a refused client keeps its old connection.

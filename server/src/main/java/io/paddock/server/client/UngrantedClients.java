@@ -3,9 +3,8 @@ package io.paddock.server.client;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.budget.MemoryBudget;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** The barred sessions and withheld watches of clients that lack a grant. Both have a limit for all clients together. Thread-safe. */
 public final class UngrantedClients {
@@ -14,13 +13,16 @@ public final class UngrantedClients {
     /** A client that visits this many servers in turn returns to each within as many timeouts. */
     private static final int VISIT_TIMEOUTS = 5;
 
+    /** A larger ensemble is rare. */
+    private static final int SERVERS_MAX = 9;
+
     /** Withheld watches may take this part of the memory for clients. */
     private static final int WATCHES_IN_BUDGET = 8;
 
     private final MemoryBudget budget;
 
     @GuardedBy("this")
-    private final Set<Long> barred = new LinkedHashSet<>();
+    private final Map<Long, Long> barredUntilMs = new LinkedHashMap<>();
 
     @GuardedBy("this")
     private final Map<Long, Visits> visits = new LinkedHashMap<>();
@@ -34,11 +36,12 @@ public final class UngrantedClients {
         this.budget = budget;
     }
 
-    /** Bars a session from this server. Each resumption would renew it, and a handshake shows no identity. */
-    synchronized void bar(long session) {
-        barred.add(session);
-        if (barred.size() > SESSIONS_MAX) {
-            barred.remove(barred.iterator().next());
+    /** Bars a session from this server, for as long as its client needs to try all others. Each resumption would renew the
+     * session, and a handshake shows no identity. */
+    synchronized void bar(long session, int timeoutMs, long nowMs) {
+        barredUntilMs.put(session, nowMs + (long) SERVERS_MAX * (timeoutMs + GrantCheck.LOGIN_MS));
+        if (barredUntilMs.size() > SESSIONS_MAX) {
+            barredUntilMs.remove(barredUntilMs.keySet().iterator().next());
         }
     }
 
@@ -59,18 +62,23 @@ public final class UngrantedClients {
         return nowMs - firstMs >= timeoutMs;
     }
 
+    /** Returns the time for these methods. */
+    static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
     /** Records that a session has a grant. */
     synchronized void granted(long session) {
         visits.remove(session);
     }
 
-    synchronized boolean isBarred(long session) {
-        return barred.contains(session);
+    synchronized boolean isBarred(long session, long nowMs) {
+        return nowMs - barredUntilMs.getOrDefault(session, nowMs) < 0;
     }
 
     /** Admits all sessions again, because the rules have changed. */
     synchronized void unbarAll() {
-        barred.clear();
+        barredUntilMs.clear();
         visits.clear();
     }
 

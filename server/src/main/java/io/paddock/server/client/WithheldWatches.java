@@ -25,7 +25,11 @@ final class WithheldWatches {
     /** The number of watches of each kind that a report looks at. */
     private static final int REPORTED_MAX = 100;
 
+    /** Each connection may hold this much, so that strangers cannot lock out a tenant with a few watches. */
+    private static final int OWN_BYTES = 8 << 10;
+
     private final UngrantedClients memory;
+    private long heldBytes;
     private List<Held> held = List.of();
 
     /** @param isRestored whether trial mode has restored them anyway, so that they are kept only for the report */
@@ -46,7 +50,7 @@ final class WithheldWatches {
         if (bytes == 0) {
             return Optional.of(call);
         }
-        boolean hasRoom = memory.reserve(bytes);
+        boolean hasRoom = reserve(bytes);
         if (hasRoom) {
             held = held.isEmpty() ? new ArrayList<>() : held;
             held.add(new Held(ungranted, bytes, !access.isEnforced()));
@@ -66,7 +70,7 @@ final class WithheldWatches {
             long bytes = bytesOf(rest);
             if (bytes < each.bytes()) {
                 restore.accept(select(each.watches(), effective, true));
-                memory.release(each.bytes() - bytes);
+                free(each.bytes() - bytes);
             }
             if (bytes > 0) {
                 left.add(new Held(rest, bytes, each.isRestored()));
@@ -94,8 +98,24 @@ final class WithheldWatches {
     }
 
     private void drop(Predicate<Held> isDropped) {
-        held.stream().filter(isDropped).forEach(each -> memory.release(each.bytes()));
+        held.stream().filter(isDropped).forEach(each -> free(each.bytes()));
         held = new ArrayList<>(held.stream().filter(isDropped.negate()).toList());
+    }
+
+    private boolean reserve(long bytes) {
+        long more = sharedOf(heldBytes + bytes) - sharedOf(heldBytes);
+        boolean hasRoom = more == 0 || memory.reserve(more);
+        heldBytes += hasRoom ? bytes : 0;
+        return hasRoom;
+    }
+
+    private void free(long bytes) {
+        memory.release(sharedOf(heldBytes) - sharedOf(heldBytes - bytes));
+        heldBytes -= bytes;
+    }
+
+    private static long sharedOf(long bytes) {
+        return Math.max(0, bytes - OWN_BYTES);
     }
 
     private static Call.SetWatches select(Call.SetWatches call, ClientAccess access, boolean granted) {

@@ -162,7 +162,7 @@ final class AclSchedule {
         List<ACL> acl = step.after().acl();
         String above = ZnodePaths.innermost(existing.keySet(), path).orElse("/");
         requireValid(step, above);
-        if (!permissions.wouldAllow(acl, needed(path), above)) {
+        if (!permissions.wouldAllow(acl, needed(path), above, path)) {
             atCreation.put(
                     path,
                     interim(step)
@@ -211,7 +211,7 @@ final class AclSchedule {
     }
 
     private void requireValid(PlanStep step, String existingPath) throws KeeperException, InterruptedException {
-        if (!permissions.isValid(step.after().acl(), existingPath)) {
+        if (!permissions.isValid(step.after().acl(), existingPath, step.path())) {
             throw KeeperException.create(KeeperException.Code.INVALIDACL, step.path());
         }
     }

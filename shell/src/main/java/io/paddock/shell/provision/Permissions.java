@@ -8,8 +8,11 @@ import io.paddock.shell.tree.ZnodeKind;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -29,6 +32,7 @@ import org.apache.zookeeper.data.Id;
  */
 public final class Permissions {
     private static final String PROBE = ".paddock-probe";
+    private static final Set<String> LOGINS = Set.of("digest", "sasl", "x509");
     private static final int NO_VERSION = -2;
     private static final List<ACL> OPEN = ZooDefs.Ids.OPEN_ACL_UNSAFE;
 
@@ -36,6 +40,10 @@ public final class Permissions {
     private final List<Id> identities;
     private final boolean isAssuming;
     private final Map<List<Object>, Code> answers = new HashMap<>();
+    private Optional<Boolean> hasAccessRules = Optional.empty();
+
+    /** The znodes that are known to lie within a grant of the access rules. */
+    private final Set<String> granted = new HashSet<>();
 
     /** @param identities the digest identities of the session */
     public Permissions(ZooKeeper zooKeeper, List<Id> identities) {
@@ -90,6 +98,10 @@ public final class Permissions {
             return true;
         }
         String path = znode.path();
+        if ((permission == Perms.CREATE || permission == Perms.DELETE) && deniesProbeBelow(path)) {
+            // Only the write itself can tell.
+            return true;
+        }
         String child = ZnodePaths.child(path, PROBE);
         boolean isAclKnown = !znode.acl().isEmpty() && !HiddenAcl.isHidden(znode.acl());
         // ZooKeeper 3.9.5 checks the permission before the version, and before it looks for the child.
@@ -103,11 +115,12 @@ public final class Permissions {
     }
 
     /** Returns whether this session could create, and if asked delete, children of a new znode below an existing one. */
-    boolean wouldAllow(List<ACL> acl, int permissions, String existing) throws KeeperException, InterruptedException {
+    boolean wouldAllow(List<ACL> acl, int permissions, String existing, String wanted)
+            throws KeeperException, InterruptedException {
         if (isAssuming || isGranted(acl, permissions)) {
             return true;
         }
-        String parent = ZnodePaths.child(existing, PROBE);
+        String parent = probeBelow(existing, wanted);
         String child = ZnodePaths.child(parent, PROBE);
         List<Op> ops = List.of(creation(parent, acl), creation(child, OPEN), Op.delete(child, -1));
         return ask(
@@ -117,23 +130,37 @@ public final class Permissions {
     }
 
     /** Returns whether the server accepts an ACL for a child of this existing znode. */
-    boolean isValid(List<ACL> acl, String existing) throws KeeperException, InterruptedException {
+    boolean isValid(List<ACL> acl, String existing, String wanted) throws KeeperException, InterruptedException {
         return acl.stream()
                         .allMatch(entry -> entry.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE)
                                 || identities.contains(entry.getId()))
-                || ask(List.of("valid", acl), () -> attempt(List.of(creation(ZnodePaths.child(existing, PROBE), acl))))
+                || ask(List.of("valid", acl), () -> attempt(List.of(creation(probeBelow(existing, wanted), acl))))
                         != Code.INVALIDACL;
     }
 
     /** Returns whether {@code auth} in an ACL stands for anything. */
     public boolean hasLogin() throws KeeperException, InterruptedException {
-        return isAssuming || !identities.isEmpty() || isValid(ZooDefs.Ids.CREATOR_ALL_ACL, "/");
+        if (isAssuming || !identities.isEmpty()) {
+            return true;
+        }
+        Code answer = ask(List.of("login"), () -> {
+            if (deniesProbeBelow("/")) {
+                boolean hasUser = zooKeeper.whoAmI().stream().anyMatch(known -> LOGINS.contains(known.getAuthScheme()));
+                return hasUser ? Code.OK : Code.INVALIDACL;
+            }
+            return attempt(List.of(creation("/" + PROBE, ZooDefs.Ids.CREATOR_ALL_ACL)));
+        });
+        return answer != Code.INVALIDACL;
     }
 
     /** Returns whether the server creates znodes of this kind. */
     boolean supports(ZnodeKind kind) throws KeeperException, InterruptedException {
         if (kind.isPersistent()) {
             return true;
+        }
+        if (deniesProbeBelow("/")) {
+            return !kind.mode().isTTL()
+                    || "true".equals(ServerExtension.features(zooKeeper).get("ttl"));
         }
         Code answer = ask(
                 List.of("supports", kind.mode()), () -> attempt(List.of(kind.create("/" + PROBE, Content.NULL, OPEN))));
@@ -166,17 +193,32 @@ public final class Permissions {
             boolean hasFailed = e.getResults().stream()
                     .limit(ops.size())
                     .anyMatch(result -> result instanceof OpResult.ErrorResult error && error.getErr() != 0);
-            return hasFailed && !isDeniedOnlyAsProbe(e.code(), ops.get(0)) ? e.code() : Code.OK;
+            return hasFailed ? e.code() : Code.OK;
         }
         throw new IllegalStateException("expected the root to have one version, but it has two");
     }
 
-    /** Next to a tenant's root, the access rules deny the probe but not that root. */
-    private boolean isDeniedOnlyAsProbe(Code answer, Op first) throws KeeperException, InterruptedException {
-        return answer == Code.NOAUTH
-                && ZnodePaths.name(first.getPath()).equals(PROBE)
-                && ServerExtension.hasAccessRules(zooKeeper)
-                && ServerExtension.liesBeyondGrants(zooKeeper, ServerExtension.serverPath(zooKeeper, first.getPath()));
+    /** Returns whether the server's access rules deny a probe below a znode, as they do next to a tenant's root. */
+    private boolean deniesProbeBelow(String path) throws KeeperException, InterruptedException {
+        if (hasAccessRules.isEmpty()) {
+            hasAccessRules = Optional.of(ServerExtension.hasAccessRules(zooKeeper));
+        }
+        if (!hasAccessRules.get() || ZnodePaths.innermost(granted, path).isPresent()) {
+            return false;
+        }
+        boolean isDenied = ServerExtension.liesBeyondGrants(zooKeeper, ServerExtension.serverPath(zooKeeper, path));
+        if (!isDenied) {
+            granted.add(path);
+        }
+        return isDenied;
+    }
+
+    /** Returns a missing child of {@code existing} that may be probed: if need be, the one on the way to {@code wanted}. */
+    private String probeBelow(String existing, String wanted) throws KeeperException, InterruptedException {
+        if (existing.equals(wanted) || !deniesProbeBelow(existing)) {
+            return ZnodePaths.child(existing, PROBE);
+        }
+        return wanted.substring(0, (wanted + "/").indexOf('/', existing.length() + 1));
     }
 
     private Code attemptAcl(FetchedZnode znode) throws KeeperException, InterruptedException {

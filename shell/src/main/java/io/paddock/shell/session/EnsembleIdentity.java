@@ -119,7 +119,8 @@ public record EnsembleIdentity(
     }
 
     private static List<String> oldestAtTheTop(SizeCheckingClient client) throws KeeperException, InterruptedException {
-        if (stat(client, "/").filter(top -> top.getNumChildren() <= LISTED_MAX).isEmpty()) {
+        if (stat(client, "/").filter(top -> top.getNumChildren() <= LISTED_MAX).isEmpty()
+                || ServerExtension.liesBeyondGrants(client, "/")) {
             return List.of();
         }
         List<String> names;

@@ -15,7 +15,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Counts what one version of the rules has denied, by client and subtree. Thread-safe; no method logs or waits. */
@@ -26,8 +25,8 @@ public final class Denials {
     /** Stands for the permission to see a stat, which a rule for a descendant gives too. */
     static final int STAT = Permission.ALL + 1;
 
-    /** Znodes with a number or a UUID in their names share a row. */
-    private static final Pattern UNIQUE_END = Pattern.compile("[0-9a-f-]{10,}$");
+    /** Znodes whose names end with a number or a UUID of at least this length share a row. */
+    private static final int UNIQUE_CHARS_MIN = 10;
 
     private static final int ROWS_FORGOTTEN_MAX = 1_000_000;
     private static final int TEXT_CHARS_MAX = 200;
@@ -77,13 +76,22 @@ public final class Denials {
             String client = name.isEmpty() ? nameOf(identities) + remarkOn(identities) : name;
             name = client;
             String group = permissions == 0 ? "" : rules.subtreeOf(path);
-            boolean isShown = path.length() <= TEXT_CHARS_MAX && ZnodePath.isLegal(path);
+            String row = withoutUniqueEnd(group);
+            boolean isShown = row.equals(group) && path.length() <= TEXT_CHARS_MAX && ZnodePath.isLegal(path);
             record(
-                    new Key(client, UNIQUE_END.matcher(group).replaceFirst("*")),
-                    new Denial(client, isShown ? path : group, permissions, 1, addressOf(identities), shortened(path)));
+                    new Key(client, row),
+                    new Denial(client, isShown ? path : row, permissions, 1, addressOf(identities), shortened(path)));
             onDenial.run();
             return isTrial();
         }
+    }
+
+    private static String withoutUniqueEnd(String path) {
+        int begin = path.length();
+        while (begin > 0 && "0123456789abcdef-".indexOf(path.charAt(begin - 1)) >= 0) {
+            begin--;
+        }
+        return path.length() - begin < UNIQUE_CHARS_MIN ? path : path.substring(0, begin) + "*";
     }
 
     private String remarkOn(List<Identity> identities) {

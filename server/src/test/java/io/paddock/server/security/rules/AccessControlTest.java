@@ -215,7 +215,7 @@ final class AccessControlTest {
 
         assertThat(control.current().orElseThrow().denials().all())
                 .map(row -> row.subtree() + " " + Permission.letters(row.permissions()) + " " + row.count())
-                .containsExactly("/tenants/ann cw 4", "/ c 2");
+                .containsExactly("/tenants/ann cw 4", "/pro* c 2");
     }
 
     @Test

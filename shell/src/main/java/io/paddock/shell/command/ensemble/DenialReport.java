@@ -27,7 +27,8 @@ final class DenialReport {
         String text() {
             return trouble.equals("missing")
                     ? "Warning: " + path + " is missing, and the tenants below it may not create it"
-                    : "Warning: " + path + " vanishes without children, and the tenants below it may not create it."
+                    : "Warning: " + path
+                            + " is a container or has a TTL, so it vanishes without children, and the tenants below it may not create it."
                             + " Keep a persistent child in it";
         }
     }

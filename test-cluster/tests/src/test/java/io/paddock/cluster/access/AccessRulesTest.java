@@ -201,6 +201,26 @@ final class AccessRulesTest {
     }
 
     @Test
+    void aTenantWithoutALoginCreatesItsRootWithAnAclThatExcludesIt() throws Exception {
+        use(RULES + "ip:127.0.0.1 /tenants/local cdrwa\n");
+        Path source = Files.writeString(directory.resolve("local.yaml"), "$subtreeAcl: \"world:anyone:r\"\na: 1\n");
+
+        String output = EmbeddedShell.outputOf(
+                ensemble.server(1).connectString(),
+                "apply",
+                source.toString(),
+                "--root",
+                "/tenants/local",
+                "--yes",
+                "--backup",
+                directory.resolve("before.json").toString());
+
+        assertThat(output).contains("Applied");
+        assertThat(shell("super", "getAcl", "/tenants/local")).contains(": r").doesNotContain("cdrwa");
+        assertThat(shell("super", "access", "denials")).contains("No request has lacked a grant");
+    }
+
+    @Test
     void aTenantLearnsOnlyThatASourceOwnsAnAncestor() throws Exception {
         use(RULES + rule("kim", "/owned/kim"));
         shell(
@@ -224,7 +244,7 @@ final class AccessRulesTest {
         shell("super", "create", "-c", "/container");
 
         assertThat(shell("super", "access", "denials"))
-                .contains("/absent is missing", "/container vanishes")
+                .contains("/absent is missing", "/container is a container")
                 .doesNotContain("/tenants ");
     }
 
