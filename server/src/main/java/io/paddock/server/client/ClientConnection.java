@@ -705,7 +705,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void closeAfterFlush(String reason) {
-        context.executor().execute(() -> endAfterFlush(reason));
+        tasks.execute(() -> endAfterFlush(reason));
     }
 
     /**
@@ -715,7 +715,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
      * @param keepsReader whether the connection stays if it was admitted in read-only mode
      */
     void sendAway(String reason, boolean keepsReader) {
-        context.executor().execute(() -> {
+        tasks.execute(() -> {
             if (state != State.FRESH && !(keepsReader && isReadOnly)) {
                 grants.ifPresent(GrantCheck::sentAway);
                 endAfterFlush(reason);
@@ -725,7 +725,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     /** Closes the connection of a session at once: a client that still reads a backlog is not warned. Thread-safe. */
     void endLapsed() {
-        context.executor().execute(() -> {
+        tasks.execute(() -> {
             if (state != State.FRESH && !isReadOnly && !isFourLetterCommand) {
                 grants.ifPresent(GrantCheck::sentAway);
                 close(LeaseCheck.LAPSED);
@@ -743,7 +743,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public void closeNow(String reason) {
-        context.executor().execute(() -> close(reason));
+        tasks.execute(() -> close(reason));
     }
 
     /** Like {@link #closeNow}, but returns when the socket is closed. Not for event loops. */

@@ -5,14 +5,22 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** Runs tasks in the event loop of a connection. A failure closes the connection, which would otherwise hang. */
 record ConnectionTasks(ChannelHandlerContext context) implements Executor {
 
+    /** Drops the task if the loop has ended, and the connection with it. A stopping server still applies entries. */
     @Override
     public void execute(Runnable task) {
-        context.executor().execute(() -> run(task));
+        try {
+            context.executor().execute(() -> run(task));
+        } catch (RejectedExecutionException rejected) {
+            if (!context.executor().isShuttingDown()) {
+                throw rejected;
+            }
+        }
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // run passes failures on

@@ -63,6 +63,7 @@ final class CommandSession implements AutoCloseable {
             Exchange.await(client.close(), System.nanoTime() + CLOSE_NANOS);
         } catch (Failure | DisconnectedException ended) {
             LOG.debug("the session of a command has ended, or will expire", ended);
+            client.disconnect();
         }
     }
 }

@@ -124,6 +124,11 @@ public final class LocalClient {
         return closed;
     }
 
+    /** Closes the connection. A session that is still open will expire. */
+    void disconnect() {
+        connection.close();
+    }
+
     /** Receives replies. */
     private final class Receiver extends SimpleChannelInboundHandler<ByteBuf> {
         @Override

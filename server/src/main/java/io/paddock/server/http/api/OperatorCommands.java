@@ -1,5 +1,6 @@
 package io.paddock.server.http.api;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.server.admin.monitor.OperatorCommand;
 import io.paddock.server.admin.operations.Sender;
 import io.paddock.server.client.LocalPort;
@@ -50,6 +51,10 @@ public final class OperatorCommands implements HttpService, AutoCloseable {
     private final ExecutorService threads;
     private final Map<String, CommandLimit> limits = new ConcurrentHashMap<>();
     private volatile Optional<Started> started = Optional.empty();
+
+    /** Opens with the first transfer. It outlasts each one, because the server may still have tasks for its loop. */
+    @GuardedBy("this")
+    private Optional<LocalPort> localPort = Optional.empty();
 
     private record Started(CommandBackend server, RestoreCommand restore) {}
 
@@ -179,8 +184,8 @@ public final class OperatorCommands implements HttpService, AutoCloseable {
             throws Failure {
         CommandBackend server = started.orElseThrow().server();
         Sender sender = operator.sender();
-        try (CommandLimit.Run run = limitOf(command, sender).begin();
-                LocalPort port = LocalPort.open(server.gate())) {
+        try (CommandLimit.Run run = limitOf(command, sender).begin()) {
+            LocalPort port = portOf(server);
             Supplier<CommandSession> sessions = () -> new CommandSession(port, operator.caller());
             if (command == OperatorCommand.RESTORE) {
                 StreamedBody body = request.streamedBody().orElseThrow();
@@ -199,6 +204,13 @@ public final class OperatorCommands implements HttpService, AutoCloseable {
             server.gate().statistics().count(counterOf(command, failure));
             throw failure;
         }
+    }
+
+    private synchronized LocalPort portOf(CommandBackend server) {
+        if (localPort.isEmpty()) {
+            localPort = Optional.of(LocalPort.open(server.gate()));
+        }
+        return localPort.get();
     }
 
     /** Operators that the configuration names have their own limits, which others cannot use up. */
@@ -256,6 +268,9 @@ public final class OperatorCommands implements HttpService, AutoCloseable {
             boolean unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
+        }
+        synchronized (this) {
+            localPort.ifPresent(LocalPort::close);
         }
     }
 }

@@ -308,6 +308,11 @@ final class GuardedServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         try (ensemble) {
+            assertThat(process().isAlive())
+                    .as(
+                            "the server still runs; its log ends with%n%s",
+                            process().logTail())
+                    .isTrue();
             clients.values().parallelStream().forEach(StateRecordingClient::close);
             for (JMXConnector connector : jmx) {
                 connector.close();
