@@ -99,7 +99,7 @@ public final class Permissions {
         }
         String path = znode.path();
         if ((permission == Perms.CREATE || permission == Perms.DELETE) && deniesProbeBelow(path)) {
-            // Only the write itself can tell.
+            // Only the write itself shows whether it is allowed.
             return true;
         }
         String child = ZnodePaths.child(path, PROBE);

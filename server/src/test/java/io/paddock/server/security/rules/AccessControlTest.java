@@ -219,7 +219,7 @@ final class AccessControlTest {
     }
 
     @Test
-    void aRowTellsAWrongPasswordFromAMissingRule() throws Exception {
+    void aRowDistinguishesAWrongPasswordFromAMissingRule() throws Exception {
         AccessControl control = open("digest:" + DigestIds.idOf("ann:right", DigestIds.DEFAULT_ALGORITHM) + " /a r");
 
         control.of(List.of(new Identity("digest", "ann:wrong"))).permits(Permission.READ, "/a");
