@@ -44,7 +44,7 @@ link_runtime() {
   local runtime=$home/runtime
   # Stack traces keep their line numbers.
   "$jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC --no-header-files --no-man-pages --output "$runtime" \
-    --add-modules "$(grep '^[a-z]' "$here/modules.txt" | paste -s -d , -)"
+    --add-modules "$(grep '^[[:lower:]]' "$here/modules.txt" | paste -s -d , -)"
   # Nothing draws or plays, and these would need the libraries of X11 and ALSA.
   rm -f "$runtime"/lib/lib{awt*,jawt,fontmanager,freetype,javajpeg,jsound,lcms,mlib_image,splashscreen}.so \
     "$runtime"/bin/{jwebserver,rmiregistry}

@@ -115,5 +115,5 @@ done
   jps | sed -n "s/^$pid /jps: /p"
   if [ "$launcher" = bcfks ]; then keytool -printcert -sslserver "127.0.0.1:$tls_port" | sed -n 's/^Owner: CN=/certificate: /p'; fi
   curl --silent --show-error --noproxy '*' "http://127.0.0.1:$exporter_port/metrics" |
-    sed -n 's/^zookeeper_\([A-Za-z]*\).*/series \1/p' | sort -u
+    sed -n 's/^zookeeper_\([[:alpha:]]*\).*/series \1/p' | sort -u
 } >observed
