@@ -1,17 +1,19 @@
 package io.paddock.server.admin.monitor;
 
 import io.paddock.server.config.Role;
+import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Summary;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
  * The fields of {@code mntr}, which the HTTP command {@code monitor} and Prometheus report, too. Keys are ZooKeeper's. Those of ZooKeeper's internal
  * queues are missing, because Paddock has no such queues.
  *
- * <p>A new counter or latency needs only a {@link io.paddock.server.metrics.Counter} or {@link io.paddock.server.metrics.Timing}. A new gauge belongs
+ * <p>A new counter or latency needs only a {@link Counter} or {@link io.paddock.server.metrics.Timing}. A new gauge belongs
  * into {@link ServerStatus#paddockMetrics}.
  */
 final class MntrFields {
@@ -42,8 +44,14 @@ final class MntrFields {
         Map<String, Object> fields = new LinkedHashMap<>();
         forEachFigure(status, statistics, fields::put);
         statistics.forEachMetric(fields::put);
+        unusedCounters(fields.keySet()).forEach(counter -> fields.remove(counter.key()));
         new NamespaceMetrics(status, statistics).forEachField(fields::put);
         return fields;
+    }
+
+    /** The counters that a server with these figures does not report, because their feature is off. */
+    static Set<Counter> unusedCounters(Set<String> figures) {
+        return figures.contains("access_rules_enforced") ? Set.of() : Set.of(Counter.ACCESS_RULE_DENIALS);
     }
 
     /** The current values: numbers, and a few texts. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.StringJoiner;
@@ -50,7 +51,9 @@ final class PrometheusText {
     static String of(ServerStatus status, ServerStatistics statistics, long nowNanos, boolean includesJvm) {
         PrometheusText metrics = new PrometheusText();
         Map<String, Number> lags = new TreeMap<>();
-        MntrFields.forEachFigure(status, statistics, (name, value) -> {
+        Map<String, Object> figures = new LinkedHashMap<>();
+        MntrFields.forEachFigure(status, statistics, figures::put);
+        figures.forEach((name, value) -> {
             if (value instanceof Number number) {
                 metrics.gauge(name, number);
                 PEER_LAG.matcher(name).results().forEach(peer -> lags.put(peer.group(1), number));
@@ -60,7 +63,9 @@ final class PrometheusText {
             metrics.gauges(LABELLED_LAG, "peer", lags);
         }
         for (Counter counter : Counter.values()) {
-            metrics.counter(counter.key(), statistics.counted(counter));
+            if (!MntrFields.unusedCounters(figures.keySet()).contains(counter)) {
+                metrics.counter(counter.key(), statistics.counted(counter));
+            }
         }
         for (Timing timing : Timing.values()) {
             metrics.type(timing.key(), "summary");

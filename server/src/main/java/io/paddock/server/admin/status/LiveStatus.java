@@ -30,7 +30,6 @@ import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.security.rules.AccessControl;
-import io.paddock.server.security.rules.AccessRules;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.Backups;
@@ -512,12 +511,13 @@ public final class LiveStatus implements ServerStatus {
     }
 
     private static void measureRules(AccessControl control, ObjLongConsumer<Stat> gauge) {
-        Optional<AccessRules> rules = control.current().map(AccessControl.Version::rules);
-        OptionalInt faultyLine = control.faultyLine();
-        rules.ifPresent(found -> gauge.accept(Stat.ACCESS_RULES_CHECKSUM, found.checksum()));
-        gauge.accept(Stat.ACCESS_RULES_ENFORCED, rules.isEmpty() || rules.get().isTrial() ? 0 : 1);
-        gauge.accept(Stat.ACCESS_RULES_FAULTY, faultyLine.isPresent() ? 1 : 0);
-        faultyLine.ifPresent(line -> gauge.accept(Stat.ACCESS_RULES_FAULTY_LINE, line));
+        control.current().map(AccessControl.Version::rules).ifPresent(rules -> {
+            OptionalInt faultyLine = control.faultyLine();
+            gauge.accept(Stat.ACCESS_RULES_CHECKSUM, rules.checksum());
+            gauge.accept(Stat.ACCESS_RULES_ENFORCED, rules.isTrial() ? 0 : 1);
+            gauge.accept(Stat.ACCESS_RULES_FAULTY, faultyLine.isPresent() ? 1 : 0);
+            faultyLine.ifPresent(line -> gauge.accept(Stat.ACCESS_RULES_FAULTY_LINE, line));
+        });
     }
 
     static Map<Stat, Long> certificateGauges(KeyFiles keys, Instant now) {

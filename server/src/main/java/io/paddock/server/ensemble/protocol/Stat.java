@@ -86,7 +86,7 @@ public enum Stat {
     CHECK_FAILED("condition.check_failed", ""),
     /** Is the same on servers with the same access rules. Missing without rules. */
     ACCESS_RULES_CHECKSUM("condition.access_rules_checksum", ""),
-    /** 1 if the server has access rules, and is not in trial mode. */
+    /** 0 in trial mode, otherwise 1. Missing without rules, like the next. */
     ACCESS_RULES_ENFORCED("condition.access_rules_enforced", "access_rules_enforced"),
     /** 1 while the last change of their file is not in force. */
     ACCESS_RULES_FAULTY("", "access_rules_faulty"),

@@ -223,7 +223,6 @@ class FourLetterCommandsTest {
 
         assertThat(own)
                 .containsExactly(
-                        "zk_access_rule_denials",
                         "zk_audit_lines_dropped",
                         "zk_containers_rejected",
                         "zk_ephemerals_rejected",

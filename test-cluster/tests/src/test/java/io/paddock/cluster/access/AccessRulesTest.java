@@ -382,6 +382,10 @@ final class AccessRulesTest {
                         () -> shell("super", "get", "/zookeeper/paddock/health")
                                 .matches("(?s).*rules-faulty\t2\t.*line 3.*rules-differ.*server 1, 2; server 3.*"));
 
+        assertThat(ensemble.server(2).words().monitor())
+                .containsEntry("zk_access_rules_enforced", "1")
+                .containsEntry("zk_access_rules_faulty", "1")
+                .containsKey("zk_access_rule_denials");
         new EmbeddedShell(ensemble.server(2).connectString(), "ann:password").run("ls", "/tenants/ann");
         Files.writeString(fileOf(2), RULES);
         Files.writeString(fileOf(3), RULES);
