@@ -55,7 +55,7 @@ final class ServerArchives {
 
     /** Returns the JVM arguments that make this kind of server start faster; empty if there are none. */
     static List<String> options(ServerKind kind) {
-        List<String> options = new ArrayList<>(kind == ServerKind.PADDOCK ? LIBRARY : List.of());
+        List<String> options = new ArrayList<>(libraryOptions(kind));
         Optional.ofNullable(ARCHIVES.get(kind)).map(ClassArchive::options).ifPresent(options::addAll);
         return options;
     }
@@ -78,6 +78,10 @@ final class ServerArchives {
                 .map(ClassArchive::options)
                 .ifPresent(options::addAll);
         return options;
+    }
+
+    static List<String> libraryOptions(ServerKind kind) {
+        return kind == ServerKind.PADDOCK ? LIBRARY : List.of();
     }
 
     private static List<String> library(Path folder) {

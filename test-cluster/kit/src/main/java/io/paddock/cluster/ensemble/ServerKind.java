@@ -56,6 +56,11 @@ public enum ServerKind {
         return ServerArchives.options(this);
     }
 
+    /** Returns those of these options that name the native libraries. Creates no class archive. */
+    public List<String> libraryOptions() {
+        return ServerArchives.libraryOptions(this);
+    }
+
     /** Returns the entries of {@link #classPath}, in the same order in every module, so that modules can share a class archive. */
     List<Path> entries() {
         return Arrays.stream(System.getProperty("java.class.path").split(Pattern.quote(File.pathSeparator), -1))

@@ -53,9 +53,7 @@ public final class ChangedServer {
                 throw new IllegalStateException("the planted bug " + bug.title() + " does not compile: " + messages);
             }
         }
-        List<String> libraries = ServerKind.PADDOCK.quickStartOptions().stream()
-                .filter(option -> option.startsWith("-Djava.library.path="))
-                .toList();
+        List<String> libraries = ServerKind.PADDOCK.libraryOptions();
         return new ReleasedBuild(bug.title(), classes + File.pathSeparator + ServerKind.PADDOCK.classPath(), libraries);
     }
 }

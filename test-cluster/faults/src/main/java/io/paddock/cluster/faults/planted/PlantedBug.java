@@ -79,10 +79,23 @@ public enum PlantedBug {
                                         .build();
                             }
                     """)),
+    /** A follower also repeats its last batch if it has applied it, because few leader changes leave a batch in doubt. */
     REPEATED_BATCH(
             "writes that a server sends again after a leader change take effect again",
             "kill,pause,isolate",
             "registers,sum,history,replicas,servers",
+            new Edit(Paths.SERVER + "request/write/WriteBatcher.java", "    private void resend() {\n", """
+                        private Unapplied last;
+
+                        private void resend() {
+                            if (route == Route.LEADER && last != null) {
+                                leader.send(last.bytesToForward());
+                            }
+                    """),
+            new Edit(
+                    Paths.SERVER + "request/write/WriteBatcher.java",
+                    "unapplied.add(batch);",
+                    "unapplied.add(last = batch);"),
             new Edit(
                     Paths.MACHINE + "machine/OriginTable.java",
                     "            return Decision.Verdict.DUPLICATE;",
@@ -91,8 +104,8 @@ public enum PlantedBug {
                     Paths.MACHINE + "machine/OriginTable.java",
                     "        Origin last = origins.put(server, new Origin(incarnation, sequence));\n",
                     """
-                            long newest = Math.max(sequence, lastOf(server, incarnation));
-                            Origin last = origins.put(server, new Origin(incarnation, newest));
+                            sequence = Math.max(sequence, lastOf(server, incarnation));
+                            Origin last = origins.put(server, new Origin(incarnation, sequence));
                     """)),
     STALE_SYNC(
             "a server answers sync at once, without the leader",
