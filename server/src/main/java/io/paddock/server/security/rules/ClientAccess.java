@@ -23,6 +23,9 @@ public final class ClientAccess {
     private final boolean isListed;
     private final Optional<Denials.OfClient> denials;
 
+    /** A client mostly stays within one subtree, so most requests need no look-up. */
+    private volatile GrantedPaths.Subtree lastUsed = GrantedPaths.Subtree.NONE;
+
     /**
      * @param isListed whether {@code paddock.operators} lists the client
      * @param denials absent if nothing is denied
@@ -57,6 +60,21 @@ public final class ClientAccess {
         return path.startsWith(ZnodePath.ZOOKEEPER) && isSystemReadable(path)
                 ? permissions | Permission.READ
                 : permissions;
+    }
+
+    /** Returns whether {@link #grantedOn} has one of these permissions. */
+    private boolean has(int anyOf, String path) {
+        if (lastUsed.grants(anyOf, path)) {
+            return true;
+        }
+        for (int i = 0; i < granted.size(); i++) {
+            GrantedPaths.Subtree found = granted.get(i).granting(anyOf, path);
+            if (found.permissions() != 0) {
+                lastUsed = found;
+                return true;
+            }
+        }
+        return (grantedOn(path) & anyOf) != 0;
     }
 
     private int byRules(String path) {
@@ -94,7 +112,7 @@ public final class ClientAccess {
 
     /** Returns whether the client may learn whether a znode exists, and its stat. */
     public boolean seesStatOf(String path) {
-        return (grantedOn(path) & Permission.READ) != 0 || leadsToGrant(path) || isRecordAbove(path);
+        return has(Permission.READ, path) || leadsToGrant(path) || isRecordAbove(path);
     }
 
     /** Provisioning must know whether a source owns one of the ancestors. */
@@ -122,7 +140,7 @@ public final class ClientAccess {
 
     /** Decides a request that needs one of these permissions on a znode, and perhaps on its descendants. */
     public boolean permits(int anyOf, String path) {
-        return (grantedOn(path) & anyOf) != 0 || deny(Integer.lowestOneBit(anyOf), path);
+        return has(anyOf, path) || deny(Integer.lowestOneBit(anyOf), path);
     }
 
     /** Decides a request that shows only whether a znode exists, and its stat. */

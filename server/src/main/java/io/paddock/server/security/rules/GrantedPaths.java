@@ -13,6 +13,15 @@ final class GrantedPaths {
     private final int onRoot;
     private final int longest;
 
+    /** The permissions of the rules for one path. */
+    record Subtree(String root, int permissions) {
+        static final Subtree NONE = new Subtree(ZnodePath.ROOT, 0);
+
+        boolean grants(int anyOf, String path) {
+            return (permissions & anyOf) != 0 && ZnodePath.isWithin(path, root);
+        }
+    }
+
     GrantedPaths(List<Rule> rules) {
         rules.forEach(rule -> permissions.merge(rule.path(), rule.permissions(), (one, other) -> one | other));
         sorted = permissions.keySet().stream().sorted().toArray(String[]::new);
@@ -27,6 +36,27 @@ final class GrantedPaths {
             granted |= permissions.getOrDefault(path.substring(0, end), 0);
         }
         return path.length() > longest ? granted : granted | permissions.getOrDefault(path, 0);
+    }
+
+    /** Returns the widest subtree that grants one of the permissions on a path, or {@link Subtree#NONE}. */
+    Subtree granting(int anyOf, String path) {
+        if ((onRoot & anyOf) != 0) {
+            return new Subtree(ZnodePath.ROOT, onRoot);
+        }
+        int end = 0;
+        while (end < path.length()) {
+            int slash = path.indexOf('/', end + 1);
+            end = slash < 0 ? path.length() : slash;
+            if (end > longest) {
+                break;
+            }
+            String root = path.substring(0, end);
+            int granted = permissions.getOrDefault(root, 0);
+            if ((granted & anyOf) != 0) {
+                return new Subtree(root, granted);
+            }
+        }
+        return Subtree.NONE;
     }
 
     /** Returns whether a path is that of a rule, or an ancestor of one. */
