@@ -31,7 +31,7 @@ import java.util.Set;
 /** Finds out what would prevent or change a takeover on this machine. Changes no file or znode. Not thread-safe. */
 public final class MigrationCheck {
 
-    /** More than the longest time without service in docs/reference/benchmarks.md. */
+    /** More than the longest time without service that {@code bin/bench --special takeover} has shown. */
     private static final int PAUSE_MS = 3_000;
     /** The Java client pauses for up to 2 s between its attempts. */
     private static final int RECONNECT_MS = 2_000;
