@@ -433,6 +433,13 @@ public final class RaftNode implements AutoCloseable {
         return isChanging || !isCommitted ? Optional.empty() : Optional.of(parsedMembers.of(configuration));
     }
 
+    /** The members, unless this server has yet to apply the entry that lists them. */
+    public Optional<List<RaftMember>> appliedMembers() {
+        RaftConfiguration configuration = division().getRaftConf();
+        boolean isApplied = division().getInfo().getLastAppliedIndex() >= configuration.getLogEntryIndex();
+        return isApplied ? Optional.of(parsedMembers.of(configuration)) : Optional.empty();
+    }
+
     /** The newest term that this server has seen. */
     public long term() {
         return division().getInfo().getCurrentTerm();

@@ -10,6 +10,7 @@ import io.paddock.server.ensemble.protocol.Presence;
 import io.paddock.server.ensemble.reconfig.AbsentObservers;
 import io.paddock.server.ensemble.reconfig.ConfigNode;
 import io.paddock.server.ensemble.reconfig.DynamicFile;
+import io.paddock.server.ensemble.reconfig.EarlierAddresses;
 import io.paddock.server.ensemble.reconfig.EnsembleMirror;
 import io.paddock.server.ensemble.reconfig.ListedFile;
 import io.paddock.server.ensemble.reconfig.ListedMembers;
@@ -50,6 +51,7 @@ public final class EnsembleDuties {
     private final AbsentObservers absent;
     private final ListedFile listedFile;
     private final DynamicFile dynamicFile;
+    private final EarlierAddresses earlierAddresses;
     private final StopWait stopWait;
     private final FormatAgreement formats;
     private final BooleanSupplier isDue;
@@ -94,6 +96,7 @@ public final class EnsembleDuties {
         this.listed = new ListedMembers(self, servers, config, mirror, peers, worker);
         this.listedFile = membership.listedFile();
         this.dynamicFile = new DynamicFile(settings, config, servers);
+        this.earlierAddresses = new EarlierAddresses(servers, config);
         this.stopWait = new StopWait(self, settings.stopWaitSeconds(), raft, leadership, peers);
         this.isDue = replication.idleness().slowedTo(IDLE_PERIOD);
         this.formats = new FormatAgreement(
@@ -130,6 +133,7 @@ public final class EnsembleDuties {
         if (leadership.role() != Leadership.ServingRole.ALONE) {
             dynamicFile.update();
         }
+        earlierAddresses.find(raft);
     }
 
     /** Waits until the ensemble can spare this server, for {@code paddock.stopWaitSeconds} at most. The thread that stops it. */

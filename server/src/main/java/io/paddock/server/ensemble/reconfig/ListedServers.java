@@ -82,6 +82,52 @@ public final class ListedServers {
         store(listed, lines);
     }
 
+    /**
+     * Adds the earlier addresses of members that have moved before this server had its data. A reconfig never gives a member
+     * other addresses, so the log's are earlier ones if both the znode and the current line differ from them, and agree.
+     *
+     * @param logged the members in an entry that this server has applied
+     * @param published the members in {@code /zookeeper/config} after that entry
+     */
+    synchronized void addEarlier(List<RaftMember> logged, List<RaftMember> published) throws IOException {
+        Map<Integer, RaftMember> publishedById = RaftMembers.byId(published);
+        Map<Integer, List<EnsembleMember>> lines = new TreeMap<>(state.known());
+        for (RaftMember old : logged) {
+            List<EnsembleMember> known = new ArrayList<>(lines.getOrDefault(old.id(), List.of()));
+            RaftMember moved = publishedById.get(old.id());
+            if (known.isEmpty() || moved == null || old.raftPort() == RaftMember.NO_PORT) {
+                continue;
+            }
+            EnsembleMember now = known.get(known.size() - 1);
+            if (!moved.isAtSameAddressesAs(old)
+                    && isAt(now, moved)
+                    && known.stream().noneMatch(line -> RaftMembers.raft(line).isAtSameAddressesAs(old))) {
+                known.add(0, atAddressesOf(old, now));
+                lines.put(old.id(), known);
+            }
+        }
+        if (!lines.equals(state.known())) {
+            store(state.listed(), lines);
+        }
+    }
+
+    private static boolean isAt(EnsembleMember line, RaftMember member) {
+        return line.raftAddress().port() == member.raftPort()
+                && line.peerAddress().port() == member.peerPort()
+                && (line.raftAddress().isAnyHost() || line.raftAddress().host().equals(member.host()));
+    }
+
+    private static EnsembleMember atAddressesOf(RaftMember member, EnsembleMember line) {
+        return new EnsembleMember(
+                line.id(),
+                new HostPort(member.host(), member.raftPort()),
+                new HostPort(member.host(), member.peerPort()),
+                line.role(),
+                line.clientAddress(),
+                line.secureClientAddress(),
+                line.vote());
+    }
+
     /** Forgets all servers except {@code members}, so that a removed server may return at any of its earlier addresses. */
     synchronized void retain(Set<Integer> members) throws IOException {
         Map<Integer, List<EnsembleMember>> lines = new TreeMap<>(state.known());

@@ -73,6 +73,39 @@ class ListedServersTest {
     }
 
     @Test
+    void aServerWithoutDataTakesTheLogsAddressAsEarlierIfTheZnodeConfirmsItsLine() throws IOException {
+        ListedServers servers = start(NEW, true);
+
+        servers.addEarlier(List.of(member(OLD)), List.of(member(NEW)));
+
+        assertThat(servers.moved().current(1, "a:1")).isEqualTo("b:11");
+        assertThat(servers.moved().current(1, "a:2")).isEqualTo("b:12");
+        assertThat(start(NEW, true).current(member(OLD)).isAtSameAddressesAs(member(NEW)))
+                .as("after a restart")
+                .isTrue();
+    }
+
+    @Test
+    void anOwnLineAtAllAddressesIsConfirmedByItsPorts() throws IOException {
+        ListedServers servers = start("0.0.0.0:11:12", true);
+
+        servers.addEarlier(List.of(member(OLD)), List.of(member(NEW)));
+
+        assertThat(servers.current(member(OLD)).raftPort()).isEqualTo(11);
+    }
+
+    @Test
+    void aLineThatTheZnodeDoesNotConfirmLosesAgainstTheLog() throws IOException {
+        ListedServers servers = start(OLD, true);
+
+        servers.addEarlier(List.of(member(NEW)), List.of(member(NEW)));
+        servers.addEarlier(List.of(member(NEW)), List.of(member("c:21:22")));
+        servers.addEarlier(List.of(member(NEW)), List.of());
+
+        assertThat(servers.current(member(NEW))).isEqualTo(member(NEW));
+    }
+
+    @Test
     void withoutReconfigTheConfigurationFileAlwaysWins() throws IOException {
         assertThat(start(NEW, false).current(member("c:21:22;c:23"))).isEqualTo(member(NEW));
     }

@@ -61,6 +61,28 @@ final class MovedServersTest {
                                 "/zookeeper/config has " + addresses,
                                 () -> addresses.stream().allMatch(config(client.zookeeper())::contains));
             }
+
+            assertThatAReplacedServerOutlivesTheLeader(ensemble);
+        }
+    }
+
+    /** A server without data has never had the earlier lines, whose addresses it finds in the log. */
+    private static void assertThatAReplacedServerOutlivesTheLeader(LocalEnsemble ensemble) throws Exception {
+        ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
+        ServerProcess replaced = ensemble.server(leader.id() % SERVERS + 1);
+        replaced.stop();
+        replaced.wipe();
+        writeId(replaced);
+        replaced.start();
+        ensemble.awaitServing();
+
+        ensemble.awaitLeader(TIMEOUT).stop();
+
+        ensemble.awaitLeader(TIMEOUT);
+        for (ServerProcess server : ensemble.servers()) {
+            if (server.isAlive()) {
+                server.awaitServing(Deadline.in(TIMEOUT));
+            }
         }
     }
 
@@ -72,8 +94,12 @@ final class MovedServersTest {
                 config = config.replace("server." + (i + 1) + "=", "server." + i + "=");
             }
             Files.writeString(server.config(), config);
-            Files.writeString(server.dataFolder().resolve("myid"), (server.id() - 1) + "\n");
+            writeId(server);
         }
+    }
+
+    private static void writeId(ServerProcess server) throws IOException {
+        Files.writeString(server.dataFolder().resolve("myid"), (server.id() - 1) + "\n");
     }
 
     private static List<String> move(List<ServerProcess> servers) throws Exception {
