@@ -146,7 +146,10 @@ enum Slip {
             one.zooKeeper().kill9();
         }
         List<Path> logs = files(machine, "log.");
-        site.startZooKeepers(restarted);
+        // A ZooKeeper that joins as an election ends can leave another one leading alone until initLimit.
+        site.startZooKeepers(restarted.subList(1, restarted.size()));
+        site.leader();
+        site.startZooKeepers(List.of(machine));
         operator.write(3);
         for (Path file : Stream.concat(
                         logs.stream(), files(machine, "snapshot.").stream().skip(1))
