@@ -433,11 +433,10 @@ public final class RaftNode implements AutoCloseable {
         return isChanging || !isCommitted ? Optional.empty() : Optional.of(parsedMembers.of(configuration));
     }
 
-    /** The members, unless this server has yet to apply the entry that lists them. */
-    public Optional<List<RaftMember>> appliedMembers() {
+    /** The members, or none if the entry that lists them follows {@code index}. */
+    public List<RaftMember> membersUpTo(long index) {
         RaftConfiguration configuration = division().getRaftConf();
-        boolean isApplied = division().getInfo().getLastAppliedIndex() >= configuration.getLogEntryIndex();
-        return isApplied ? Optional.of(parsedMembers.of(configuration)) : Optional.empty();
+        return configuration.getLogEntryIndex() <= index ? parsedMembers.of(configuration) : List.of();
     }
 
     /** The newest term that this server has seen. */

@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.admission;
 
 import io.paddock.raft.LogContent;
+import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.PeerGuard;
 import io.paddock.raft.PeerState;
@@ -65,6 +66,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private volatile Optional<String> contradiction = Optional.empty();
     private volatile Optional<String> damage = Optional.empty();
     private volatile Optional<Standstill> standstill = Optional.empty();
+    private volatile LogMembership membershipOfLeader = LogMembership.NONE;
     private volatile String progress = "";
     private volatile boolean hasEnded;
     private volatile OptionalLong writingSinceMs = OptionalLong.empty();
@@ -282,6 +284,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
                 .collect(Collectors.toUnmodifiableMap(
                         peer -> peer,
                         peer -> results.replies().get(peer).report().clusterId()));
+        results.replies().forEach((peer, reply) -> {
+            if (reply.report().leads() && !step.foreign().contains(peer)) {
+                membershipOfLeader = reply.report().membership();
+            }
+        });
         ServerReport own = ServerReport.of(step.state(), facts);
         findStandstill(own, facts, results);
         running.ifPresent(parts -> act(parts, before, step));
@@ -509,6 +516,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
     public String trouble() {
         String trouble = Trouble.of(state, damage, progress);
         return trouble.isEmpty() ? "" : "Server " + file.server() + " " + trouble + ".";
+    }
+
+    /** Returns the members that another server has last reported as the leader, at its addresses. Does not block. */
+    public LogMembership membershipOfLeader() {
+        return membershipOfLeader;
     }
 
     /** Returns why the ensemble cannot elect a leader, if the data of a server is among the causes. Does not block. */

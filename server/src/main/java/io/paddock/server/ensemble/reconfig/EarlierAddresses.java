@@ -1,11 +1,11 @@
 package io.paddock.server.ensemble.reconfig;
 
+import io.paddock.raft.LogMembership;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Optional;
 
 /** Finds the outdated addresses in the log, for a server that has never had them in its lines. Waits for the disk. */
 public final class EarlierAddresses {
@@ -18,21 +18,22 @@ public final class EarlierAddresses {
         this.config = config;
     }
 
-    /** Compares the log's members with {@code /zookeeper/config}, unless the lines are always right. */
-    public void find(RaftNode raft) {
+    /**
+     * Compares the log's members with {@code /zookeeper/config}, and with the leader's for the time until it has written
+     * that. Each must be as new as the log's, or it could have the address of a server that was removed and added elsewhere.
+     *
+     * @param ofLeader the membership that a leader has last reported
+     */
+    public void find(RaftNode raft, LogMembership ofLeader) {
         if (listed.areBinding() || !raft.isRunning()) {
             return;
         }
-        // In this order: an older znode could have the address of a server that was removed and added elsewhere.
-        Optional<List<RaftMember>> logged = raft.appliedMembers();
-        if (logged.isPresent()) {
-            List<RaftMember> published =
-                    RaftMembers.raft(config.read().ensemble().members());
-            try {
-                listed.addEarlier(logged.get(), published);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
-            }
+        List<RaftMember> applied = raft.membersUpTo(raft.status().appliedIndex());
+        try {
+            listed.addEarlier(applied, RaftMembers.raft(config.read().ensemble().members()));
+            listed.addEarlier(raft.membersUpTo(ofLeader.at().index()), ofLeader.servers());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
         }
     }
 }

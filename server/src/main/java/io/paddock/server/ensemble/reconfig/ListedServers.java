@@ -84,10 +84,10 @@ public final class ListedServers {
 
     /**
      * Adds the earlier addresses of members that have moved before this server had its data. A reconfig never gives a member
-     * other addresses, so the log's are earlier ones if both the znode and the current line differ from them, and agree.
+     * other addresses, so the log's are earlier ones if the ensemble has others, and no line contradicts it.
      *
-     * @param logged the members in an entry that this server has applied
-     * @param published the members in {@code /zookeeper/config} after that entry
+     * @param logged the members in an entry of the log
+     * @param published the members as the ensemble has them after that entry
      */
     synchronized void addEarlier(List<RaftMember> logged, List<RaftMember> published) throws IOException {
         Map<Integer, RaftMember> publishedById = RaftMembers.byId(published);
@@ -95,12 +95,17 @@ public final class ListedServers {
         for (RaftMember old : logged) {
             List<EnsembleMember> known = new ArrayList<>(lines.getOrDefault(old.id(), List.of()));
             RaftMember moved = publishedById.get(old.id());
-            if (known.isEmpty() || moved == null || old.raftPort() == RaftMember.NO_PORT) {
+            if (moved == null
+                    || moved.isAtSameAddressesAs(old)
+                    || isAnyHost(moved)
+                    || old.raftPort() == RaftMember.NO_PORT) {
                 continue;
             }
+            if (known.isEmpty()) {
+                known.add(RaftMembers.written(moved).withVote(Vote.PLAIN));
+            }
             EnsembleMember now = known.get(known.size() - 1);
-            if (!moved.isAtSameAddressesAs(old)
-                    && isAt(now, moved)
+            if (isAt(now, moved)
                     && known.stream().noneMatch(line -> RaftMembers.raft(line).isAtSameAddressesAs(old))) {
                 known.add(0, atAddressesOf(old, now));
                 lines.put(old.id(), known);

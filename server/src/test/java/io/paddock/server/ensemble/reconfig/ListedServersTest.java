@@ -86,6 +86,15 @@ class ListedServersTest {
     }
 
     @Test
+    void aMemberWithoutALineIsFoundWhereTheEnsembleHasIt() throws IOException {
+        ListedServers servers = ListedServers.open(folder, List.of(), true);
+
+        servers.addEarlier(List.of(member(OLD)), List.of(member(NEW)));
+
+        assertThat(servers.moved().current(1, "a:2")).isEqualTo("b:12");
+    }
+
+    @Test
     void anOwnLineAtAllAddressesIsConfirmedByItsPorts() throws IOException {
         ListedServers servers = start("0.0.0.0:11:12", true);
 

@@ -48,6 +48,8 @@ final class MovedServersTest {
                 server.stop();
             }
             List<String> addresses = move(ensemble.servers());
+            // The data of one server is left behind on its earlier machine.
+            empty(ensemble.server(SERVERS));
 
             for (ServerProcess server : ensemble.servers()) {
                 server.start();
@@ -71,8 +73,7 @@ final class MovedServersTest {
         ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
         ServerProcess replaced = ensemble.server(leader.id() % SERVERS + 1);
         replaced.stop();
-        replaced.wipe();
-        writeId(replaced);
+        empty(replaced);
         replaced.start();
         ensemble.awaitServing();
 
@@ -96,6 +97,11 @@ final class MovedServersTest {
             Files.writeString(server.config(), config);
             writeId(server);
         }
+    }
+
+    private static void empty(ServerProcess server) throws IOException {
+        server.wipe();
+        writeId(server);
     }
 
     private static void writeId(ServerProcess server) throws IOException {
