@@ -66,7 +66,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private volatile Optional<String> contradiction = Optional.empty();
     private volatile Optional<String> damage = Optional.empty();
     private volatile Optional<Standstill> standstill = Optional.empty();
-    private volatile LogMembership membershipOfLeader = LogMembership.NONE;
+    private volatile Optional<HeardLeader> heardLeader = Optional.empty();
     private volatile String progress = "";
     private volatile boolean hasEnded;
     private volatile OptionalLong writingSinceMs = OptionalLong.empty();
@@ -117,6 +117,9 @@ public final class Admission implements PeerGuard, AutoCloseable {
         /** May be repeated, also after a crash. */
         void run() throws IOException;
     }
+
+    /** A leader, and the members that it has reported, at the addresses that it knows. */
+    public record HeardLeader(int id, LogMembership membership) {}
 
     private record Running(RaftNode raft, Replica replica) {}
 
@@ -286,7 +289,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
                         peer -> results.replies().get(peer).report().clusterId()));
         results.replies().forEach((peer, reply) -> {
             if (reply.report().leads() && !step.foreign().contains(peer)) {
-                membershipOfLeader = reply.report().membership();
+                heardLeader = Optional.of(new HeardLeader(peer, reply.report().membership()));
             }
         });
         ServerReport own = ServerReport.of(step.state(), facts);
@@ -518,9 +521,9 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return trouble.isEmpty() ? "" : "Server " + file.server() + " " + trouble + ".";
     }
 
-    /** Returns the members that another server has last reported as the leader, at its addresses. Does not block. */
-    public LogMembership membershipOfLeader() {
-        return membershipOfLeader;
+    /** Returns the last other server that has answered as the leader. Does not block. */
+    public Optional<HeardLeader> heardLeader() {
+        return heardLeader;
     }
 
     /** Returns why the ensemble cannot elect a leader, if the data of a server is among the causes. Does not block. */

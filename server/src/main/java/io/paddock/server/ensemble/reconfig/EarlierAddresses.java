@@ -3,9 +3,11 @@ package io.paddock.server.ensemble.reconfig;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
+import io.paddock.server.ensemble.admission.Admission.HeardLeader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the outdated addresses in the log, for a server that has never had them in its lines. Waits for the disk. */
 public final class EarlierAddresses {
@@ -21,19 +23,30 @@ public final class EarlierAddresses {
     /**
      * Compares the log's members with {@code /zookeeper/config}, and with the leader's for the time until it has written
      * that. Each must be as new as the log's, or it could have the address of a server that was removed and added elsewhere.
-     *
-     * @param ofLeader the membership that a leader has last reported
      */
-    public void find(RaftNode raft, LogMembership ofLeader) {
+    public void find(RaftNode raft, Optional<HeardLeader> leader) {
         if (listed.areBinding() || !raft.isRunning()) {
             return;
         }
         List<RaftMember> applied = raft.membersUpTo(raft.status().appliedIndex());
         try {
             listed.addEarlier(applied, RaftMembers.raft(config.read().ensemble().members()));
-            listed.addEarlier(raft.membersUpTo(ofLeader.at().index()), ofLeader.servers());
+            if (leader.isPresent()) {
+                compare(raft, leader.get());
+            }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
+        }
+    }
+
+    private void compare(RaftNode raft, HeardLeader leader) throws IOException {
+        LogMembership reported = leader.membership();
+        listed.addEarlier(raft.membersUpTo(reported.at().index()), reported.servers());
+        // A newer report needs the leader's address. That holds for its whole term, whatever the log has got since.
+        List<RaftMember> logged = raft.members();
+        if (raft.term() <= reported.at().term()) {
+            listed.addEarlier(
+                    logged.stream().filter(member -> member.id() == leader.id()).toList(), reported.servers());
         }
     }
 }

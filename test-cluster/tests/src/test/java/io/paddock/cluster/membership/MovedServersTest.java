@@ -20,6 +20,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,24 +38,16 @@ final class MovedServersTest {
                 .withConfig("reconfigEnabled", reconfigEnabled);
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
             renumber(ensemble.servers());
-            for (ServerProcess server : ensemble.servers()) {
-                server.start();
-            }
-            ensemble.awaitServing();
+            start(ensemble);
             try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
                 client.zookeeper().create("/kept", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             }
-            for (ServerProcess server : ensemble.servers()) {
-                server.stop();
-            }
+            stop(ensemble);
             List<String> addresses = move(ensemble.servers());
             // The data of one server is left behind on its earlier machine.
             empty(ensemble.server(SERVERS));
 
-            for (ServerProcess server : ensemble.servers()) {
-                server.start();
-            }
-            ensemble.awaitServing();
+            start(ensemble);
 
             try (OfficialClient client = OfficialClient.connect(ensemble.connectString(), TIMEOUT_MS)) {
                 assertThat(client.zookeeper().exists("/kept", false)).isNotNull();
@@ -68,6 +61,31 @@ final class MovedServersTest {
         }
     }
 
+    @Test
+    void aNewServerThatListsOnlyTheLeaderJoinsMovedServers() throws Exception {
+        EnsembleSettings settings = Administrator.admittedTo(
+                EnsembleSettings.of(ServerKind.PADDOCK, SERVERS).embedded());
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
+            renumber(ensemble.servers());
+            start(ensemble);
+            stop(ensemble);
+            move(ensemble.servers());
+            start(ensemble);
+            ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
+            ServerProcess added = ensemble.prepareFurther(false);
+            String ownLine = ensemble.line(added.id(), "participant");
+            listOnly(added, lineOf(leader), ownLine);
+
+            added.start();
+            try (Administrator admin = Administrator.connect(leader.connectString())) {
+                admin.add(ownLine);
+            }
+
+            added.awaitServing(Deadline.in(TIMEOUT));
+            assertThatTheOthersOutliveTheLeader(ensemble);
+        }
+    }
+
     /** A server without data has never had the earlier lines, whose addresses it finds in the log. */
     private static void assertThatAReplacedServerOutlivesTheLeader(LocalEnsemble ensemble) throws Exception {
         ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
@@ -77,6 +95,10 @@ final class MovedServersTest {
         replaced.start();
         ensemble.awaitServing();
 
+        assertThatTheOthersOutliveTheLeader(ensemble);
+    }
+
+    private static void assertThatTheOthersOutliveTheLeader(LocalEnsemble ensemble) throws Exception {
         ensemble.awaitLeader(TIMEOUT).stop();
 
         ensemble.awaitLeader(TIMEOUT);
@@ -85,6 +107,33 @@ final class MovedServersTest {
                 server.awaitServing(Deadline.in(TIMEOUT));
             }
         }
+    }
+
+    private static void start(LocalEnsemble ensemble) throws Exception {
+        for (ServerProcess server : ensemble.servers()) {
+            server.start();
+        }
+        ensemble.awaitServing();
+    }
+
+    private static void stop(LocalEnsemble ensemble) throws InterruptedException {
+        for (ServerProcess server : ensemble.servers()) {
+            server.stop();
+        }
+    }
+
+    private static String lineOf(ServerProcess server) throws IOException {
+        return Files.readAllLines(server.config()).stream()
+                .filter(line -> line.startsWith("server." + (server.id() - 1) + "="))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static void listOnly(ServerProcess server, String... lines) throws IOException {
+        List<String> config = new ArrayList<>(Files.readAllLines(server.config()));
+        config.removeIf(line -> line.startsWith("server."));
+        config.addAll(List.of(lines));
+        Files.write(server.config(), config);
     }
 
     /** Counts from 0, as some ensembles of ZooKeeper do. */
