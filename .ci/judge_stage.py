@@ -18,7 +18,9 @@ BUILD = [
 OF_THE_JUDGE = [
     "README.md", "CHANGELOG.md", "docs", "examples", "shell/src/test",
     "testing/src/test", "test-cluster/programs", "test-cluster/tests/src",
-    "test-cluster/tests/target/test-classes"]
+    "test-cluster/tests/target/test-classes",
+    "test-cluster/compare/src/test/resources/kafka-pom.xml",
+    "test-cluster/faults/src/test/applications/kafka/pom.xml"]
 OF_THE_JUDGED = [
     # The scripts compare these with the jars, to see if a build is due.
     "pom.xml", "*/pom.xml", "*/src/main", "raft/*/pom.xml", "raft/*/src/main",
