@@ -23,7 +23,7 @@ SPARE_SERVERS = {
     "SoakRoundsTest": 9,
 }
 # Each turn at a lock starts a watchdog, and a slower round has more turns.
-MORE_SPARE_JVMS = {"SoakRoundsTest": 80}
+MORE_SPARE_JVMS = {"ColdTlsEnsembleTest": 20, "SoakRoundsTest": 60}
 
 Key = tuple[str, str]
 

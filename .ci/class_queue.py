@@ -45,6 +45,7 @@ class Turn:
     key: budget.Key
     is_timed: bool
     expected_seconds: float
+    is_alone: bool = False
     dependants: int = 0
     began: float = 0
     cpu_before: float = 0
@@ -58,14 +59,17 @@ def choose(waiting: list[Turn], running: list[Turn], cpus: int,
     longest goes first.
 
     Without a higher priority, a timed class needs the machine for itself.
+    A class that always does goes last, when only short ones delay it.
     """
     has_timed = any(turn.is_timed for turn in running)
     turn = max(
         (turn for turn in waiting if not (turn.is_timed and has_timed)),
-        key=lambda turn: (
-            turn.is_timed, turn.dependants, turn.expected_seconds),
+        key=lambda turn: (not turn.is_alone, turn.is_timed, turn.dependants,
+                          turn.expected_seconds),
         default=None)
-    if turn and running and not has_priority and (turn.is_timed or has_timed):
+    if turn and running and any(
+            each.is_alone or (each.is_timed and not has_priority)
+            for each in (turn, *running)):
         return None
     places = cpus
     if is_idle:
@@ -186,7 +190,7 @@ class ClassQueue:
         self.waiting.append(Turn(
             connection, int(pid), key, kind == "timed",
             self.expected.get(key, budget.UNLISTED).seconds,
-            self.dependants[key[0]]))
+            kind == "alone", self.dependants[key[0]]))
 
     def is_idle(self) -> bool:
         now, idle = time.monotonic(), idle_seconds()

@@ -54,3 +54,16 @@ class ChoiceTest(unittest.TestCase):
         self.assertIsNone(choose([timed, other], [other], 2, True, False))
         self.assertIs(choose([timed, other], [], 2, True, False), timed)
         self.assertIsNone(choose([other], [timed], 2, True, False))
+
+    def test_a_class_that_needs_the_machine_waits_for_all_others(self) -> None:
+        alone, other = self.turn(9), self.turn(1)
+        alone.is_alone = True
+        self.assertIs(choose([alone, other], [], 2, True, True), other)
+        self.assertIsNone(choose([alone], [other], 2, True, True))
+        self.assertIs(choose([alone], [], 2, False, True), alone)
+
+    def test_no_class_joins_one_that_needs_the_machine(self) -> None:
+        alone = self.turn(9)
+        alone.is_alone = True
+        waiting = [self.turn(1), self.turn(1, True)]
+        self.assertIsNone(choose(waiting, [alone], 2, True, True))

@@ -6,6 +6,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.junit.platform.engine.TestExecutionResult;
@@ -18,12 +19,13 @@ import org.junit.platform.launcher.TestIdentifier;
  * Delays each test class until the queue at the socket {@code -Dtests.queue} starts it. JUnit finds it as a service.
  * Owned by the thread that runs the tests.
  *
- * <p>A class has one connection. This side sends a line with the process id, the module, the class and whether it is
- * timed. The queue answers with one byte when the class may start. This side ends its output after the class, and the
+ * <p>A class has one connection. This side sends a line with the process id, the module, the class and its claim on
+ * the machine. The queue answers with one byte when the class may start. This side ends its output after the class, and the
  * queue closes the connection when it has measured the process.
  */
 public final class QueueListener implements TestExecutionListener {
-    private static final TestTag TIMED = TestTag.create("timed");
+    /** The tags by which a class claims the machine, the strongest first. */
+    private static final List<String> CLAIMS = List.of("alone", "timed");
     /** Nested classes, and tests that launch other tests, run within the turn of the outer class. */
     private static final Semaphore OUTER_CLASS = new Semaphore(1);
 
@@ -41,9 +43,16 @@ public final class QueueListener implements TestExecutionListener {
                     Long.toString(ProcessHandle.current().pid()),
                     System.getProperty("basedir"),
                     type.getClassName(),
-                    test.getTags().contains(TIMED) ? "timed" : "untimed");
+                    claimOf(test));
             turn = Optional.of(new Turn(test, awaitStart(socket, request)));
         }
+    }
+
+    private static String claimOf(TestIdentifier test) {
+        return CLAIMS.stream()
+                .filter(claim -> test.getTags().contains(TestTag.create(claim)))
+                .findFirst()
+                .orElse("untimed");
     }
 
     private static SocketChannel awaitStart(String socket, String request) {
