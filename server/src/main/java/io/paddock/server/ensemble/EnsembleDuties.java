@@ -133,7 +133,7 @@ public final class EnsembleDuties {
         if (leadership.role() != Leadership.ServingRole.ALONE) {
             dynamicFile.update();
         }
-        earlierAddresses.find(raft, admission.heardLeader());
+        earlierAddresses.find(raft, admission.heardLeader(), admission.inviters());
     }
 
     /** Waits until the ensemble can spare this server, for {@code paddock.stopWaitSeconds} at most. The thread that stops it. */

@@ -526,6 +526,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return heardLeader;
     }
 
+    /** Returns the members in the last invitation, until this server serves. Does not block. */
+    public LogMembership inviters() {
+        return calls.map(open -> open.contacts().inviters()).orElse(LogMembership.NONE);
+    }
+
     /** Returns why the ensemble cannot elect a leader, if the data of a server is among the causes. Does not block. */
     public Optional<Standstill> standstill() {
         return standstill.filter(Standstill::concernsData);
@@ -570,7 +575,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
         change(record -> record.with(record.counters().restarted(newer)));
     }
 
-    /** Takes the addresses of a leader that misses this server. */
+    /** Takes the addresses of a server that misses this one. */
     public void invited(PeerAnswer invitation) {
         calls.ifPresent(open -> open.contacts().invited(invitation.report()));
         wakeups.release();

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.admission;
 
+import io.paddock.raft.LogMembership;
 import io.paddock.raft.RaftMember;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ final class Contacts {
     private final PeerNetwork network;
     private final Probes probes;
     private volatile Optional<ServerReport> invitation = Optional.empty();
-    private List<RaftMember> inviters = List.of();
+    private volatile LogMembership inviters = LogMembership.NONE;
     private Phase phase = Phase.FENCED;
     private ServerReport.Service service = ServerReport.Service.NOT_YET;
     private long sinceMs;
@@ -34,9 +35,14 @@ final class Contacts {
         this.probes = probes;
     }
 
-    /** A leader or candidate misses this server, which may know none of the current members. Any thread. */
+    /** Another server misses this one, which may know none of the current members or addresses. Any thread. */
     void invited(ServerReport leader) {
         invitation = Optional.of(leader);
+    }
+
+    /** Returns the members in the last invitation, until this server serves. Any thread. */
+    LogMembership inviters() {
+        return inviters;
     }
 
     /**
@@ -50,7 +56,7 @@ final class Contacts {
             phase = own.phase();
             service = own.service();
             sinceMs = facts.nowMs();
-            inviters = own.isServing() ? List.of() : inviters;
+            inviters = own.isServing() ? LogMembership.NONE : inviters;
         }
         takeInvitation(own, facts.settings(), replies);
         Set<Integer> known = locate(step, own, facts.settings());
@@ -68,13 +74,24 @@ final class Contacts {
                 step.state().record().counters());
         if (facts.nowMs() - invitedMs >= LONG_PAUSE_MS) {
             invitedMs = facts.nowMs();
-            replies.keySet().stream()
-                    .filter(peer -> missing.contains(peer)
-                            || needsVote(own, peer, replies.get(peer).report()))
-                    .filter(peer -> !step.foreign().contains(peer))
-                    .filter(peer -> !replies.get(peer).report().membership().includes(facts.self()))
-                    .forEach(peer -> network.invite(peer, PeerAnswer.of(step.state(), facts, peer)));
+            replies.forEach((peer, reply) -> {
+                ServerReport ofPeer = reply.report();
+                boolean isDue = ofPeer.membership().includes(facts.self())
+                        ? seeksElsewhere(ofPeer, facts.self(), own)
+                        : missing.contains(peer) || needsVote(own, peer, ofPeer);
+                if (isDue && !step.foreign().contains(peer)) {
+                    network.invite(peer, PeerAnswer.of(step.state(), facts, peer));
+                }
+            });
         }
+    }
+
+    /** A peer whose log has the addresses from before a move may reach nobody whom it could ask for the new ones. */
+    private static boolean seeksElsewhere(ServerReport ofPeer, int self, ServerReport own) {
+        return !ofPeer.isServing()
+                && own.membership().servers().stream()
+                        .filter(server -> server.id() == self)
+                        .anyMatch(here -> ofPeer.membership().servers().stream().noneMatch(here::isAtSameAddressesAs));
     }
 
     /** Without a leader, a voter that has missed a membership change can learn of the new voters only from them. */
@@ -94,12 +111,12 @@ final class Contacts {
                         : settings.has(AdmissionSettings.Option.RECONFIG)
                                 && replies.values().stream()
                                         .allMatch(reply -> reply.report().showsEnsemble()))
-                .ifPresent(leader -> inviters = leader.membership().servers());
+                .ifPresent(leader -> inviters = leader.membership());
     }
 
     private Set<Integer> locate(Step step, ServerReport own, AdmissionSettings settings) {
         List<RaftMember> further = new ArrayList<>(own.membership().servers());
-        further.addAll(inviters);
+        further.addAll(inviters.servers());
         network.locate(step.membership().servers(), further);
         Set<Integer> known = new TreeSet<>();
         further.forEach(server -> known.add(server.id()));

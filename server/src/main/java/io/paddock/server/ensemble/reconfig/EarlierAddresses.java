@@ -23,8 +23,10 @@ public final class EarlierAddresses {
     /**
      * Compares the log's members with {@code /zookeeper/config}, and with the leader's for the time until it has written
      * that. Each must be as new as the log's, or it could have the address of a server that was removed and added elsewhere.
+     *
+     * @param inviters the members that a peer has sent unasked, which is all that a server gets if it reaches nobody
      */
-    public void find(RaftNode raft, Optional<HeardLeader> leader) {
+    public void find(RaftNode raft, Optional<HeardLeader> leader, LogMembership inviters) {
         if (listed.areBinding() || !raft.isRunning()) {
             return;
         }
@@ -32,17 +34,27 @@ public final class EarlierAddresses {
         try {
             listed.addEarlier(applied, RaftMembers.raft(config.read().ensemble().members()));
             if (leader.isPresent()) {
-                compare(raft, leader.get());
+                compare(raft, leader.get().membership());
+                keepAddress(raft, leader.get());
             }
+            compare(raft, inviters);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
-    private void compare(RaftNode raft, HeardLeader leader) throws IOException {
+    /** The log of a deposed leader can be longer than this one, and still lack its last membership. */
+    private void compare(RaftNode raft, LogMembership reported) throws IOException {
+        List<RaftMember> logged = raft.membersUpTo(reported.at().index());
+        if (!reported.isEmpty()
+                && raft.view(members -> members).last().term() <= reported.at().term()) {
+            listed.addEarlier(logged, reported.servers());
+        }
+    }
+
+    /** A newer report needs the leader's address. That holds for its whole term, whatever the log has got since. */
+    private void keepAddress(RaftNode raft, HeardLeader leader) throws IOException {
         LogMembership reported = leader.membership();
-        listed.addEarlier(raft.membersUpTo(reported.at().index()), reported.servers());
-        // A newer report needs the leader's address. That holds for its whole term, whatever the log has got since.
         List<RaftMember> logged = raft.members();
         if (raft.term() <= reported.at().term()) {
             listed.addEarlier(

@@ -86,6 +86,31 @@ final class MovedServersTest {
         }
     }
 
+    /** So it is with a new server that is killed when it has the log, before it has compared the addresses. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aServerWithOnlyTheEarlierAddressesIsFoundByTheOthers(boolean hasLeader) throws Exception {
+        EnsembleSettings settings =
+                EnsembleSettings.of(ServerKind.PADDOCK, SERVERS).embedded().withConfig("reconfigEnabled", "true");
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
+            renumber(ensemble.servers());
+            start(ensemble);
+            stop(ensemble);
+            move(ensemble.servers());
+            ServerProcess unaware = ensemble.server(SERVERS);
+            Files.delete(unaware.dataFolder().resolve("listed-servers"));
+
+            ensemble.server(1).start();
+            if (hasLeader) {
+                ensemble.server(2).start();
+                ensemble.server(1).awaitServing(Deadline.in(TIMEOUT));
+            }
+            unaware.start();
+
+            unaware.awaitServing(Deadline.in(TIMEOUT));
+        }
+    }
+
     /** A server without data has never had the earlier lines, whose addresses it finds in the log. */
     private static void assertThatAReplacedServerOutlivesTheLeader(LocalEnsemble ensemble) throws Exception {
         ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
