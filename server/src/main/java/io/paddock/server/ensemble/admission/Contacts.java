@@ -77,7 +77,7 @@ final class Contacts {
             replies.forEach((peer, reply) -> {
                 ServerReport ofPeer = reply.report();
                 boolean isDue = ofPeer.membership().includes(facts.self())
-                        ? seeksElsewhere(ofPeer, facts.self(), own)
+                        ? seeksElsewhere(ofPeer, facts.settings(), own)
                         : missing.contains(peer) || needsVote(own, peer, ofPeer);
                 if (isDue && !step.foreign().contains(peer)) {
                     network.invite(peer, PeerAnswer.of(step.state(), facts, peer));
@@ -86,11 +86,15 @@ final class Contacts {
         }
     }
 
-    /** A peer whose log has the addresses from before a move may reach nobody whom it could ask for the new ones. */
-    private static boolean seeksElsewhere(ServerReport ofPeer, int self, ServerReport own) {
-        return !ofPeer.isServing()
+    /**
+     * A peer whose log has the addresses from before a move may reach nobody whom it could ask for the new ones. Without
+     * {@code reconfigEnabled} it follows its own lines, which may differ from these for good.
+     */
+    private static boolean seeksElsewhere(ServerReport ofPeer, AdmissionSettings settings, ServerReport own) {
+        return settings.has(AdmissionSettings.Option.RECONFIG)
+                && !ofPeer.isServing()
                 && own.membership().servers().stream()
-                        .filter(server -> server.id() == self)
+                        .filter(server -> server.id() == settings.self())
                         .anyMatch(here -> ofPeer.membership().servers().stream().noneMatch(here::isAtSameAddressesAs));
     }
 
