@@ -14,6 +14,7 @@ import io.paddock.raft.ratis.EntryOfTerm;
 import io.paddock.raft.ratis.ForcedMembers;
 import io.paddock.raft.ratis.LogVolume;
 import io.paddock.raft.ratis.MembersChange;
+import io.paddock.raft.ratis.MembersHistory;
 import io.paddock.raft.ratis.ParsedMembers;
 import io.paddock.raft.ratis.RatisStatus;
 import io.paddock.raft.ratis.RatisTypes;
@@ -437,6 +438,21 @@ public final class RaftNode implements AutoCloseable {
     public List<RaftMember> membersUpTo(long index) {
         RaftConfiguration configuration = division().getRaftConf();
         return configuration.getLogEntryIndex() <= index ? parsedMembers.of(configuration) : List.of();
+    }
+
+    /** The members, or none if they may have changed since a log ended at {@code other}. Waits for the disk. */
+    public List<RaftMember> membersUnchangedSince(LogPosition other) throws IOException {
+        RaftConfiguration configuration = division().getRaftConf();
+        try {
+            MembersHistory history = new MembersHistory(
+                    division().getRaftLog(), run.view(false).last().term());
+            return history.mayHaveChangedAfter(other, configuration.getLogEntryIndex())
+                    ? List.of()
+                    : parsedMembers.of(configuration);
+        } catch (IllegalStateException closed) {
+            LOG.debug("the log is closed at the moment", closed);
+            return List.of();
+        }
     }
 
     /** The newest term that this server has seen. */

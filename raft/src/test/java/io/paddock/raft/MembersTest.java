@@ -96,6 +96,32 @@ class MembersTest {
     }
 
     @Test
+    void aNewTermLeavesTheMembersUnchangedAndAChangeDoesNot() throws Exception {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL).start()) {
+            RaftNodeTest.writeMany(ensemble.leader(), "x", 3);
+            LogPosition earlier =
+                    ensemble.leader().raft().view(members -> members).last();
+            LogPosition ofDeposedLeader = new LogPosition(earlier.term(), earlier.index() + 1_000);
+            ensemble.node(1).stop();
+            ensemble.node(1).start(StartMode.FOUNDING);
+            RaftNodeTest.writeMany(ensemble.leader(), "y", 3);
+            RaftNode raft = ensemble.leader().raft();
+
+            assertThat(raft.term()).isGreaterThan(earlier.term());
+            assertThat(raft.membersUnchangedSince(earlier)).isEqualTo(ensemble.members());
+            assertThat(raft.membersUnchangedSince(ofDeposedLeader)).isEqualTo(ensemble.members());
+
+            List<RaftMember> fewer = ensemble.members().subList(0, 1);
+            change(ensemble, ensemble.members(), fewer);
+
+            assertThat(raft.membersUnchangedSince(earlier)).isEmpty();
+            assertThat(raft.membersUnchangedSince(ofDeposedLeader)).isEmpty();
+            assertThat(raft.membersUnchangedSince(raft.view(members -> members).last()))
+                    .isEqualTo(fewer);
+        }
+    }
+
+    @Test
     void anObserverIsAddedAndGetsAVote() throws Exception {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 2, 0, LogLimits.USUAL).start()) {
             List<String> written = new ArrayList<>(RaftNodeTest.writeMany(ensemble.leader(), "x", 5));

@@ -26,7 +26,7 @@ final class Contacts {
     private volatile Optional<ServerReport> invitation = Optional.empty();
     private volatile LogMembership inviters = LogMembership.NONE;
     private Phase phase = Phase.FENCED;
-    private ServerReport.Service service = ServerReport.Service.NOT_YET;
+    private volatile ServerReport.Service service = ServerReport.Service.NOT_YET;
     private long sinceMs;
     private long invitedMs;
 
@@ -42,7 +42,7 @@ final class Contacts {
 
     /** Returns the members in the last invitation, until this server serves. Any thread. */
     LogMembership inviters() {
-        return inviters;
+        return service == ServerReport.Service.SERVING ? LogMembership.NONE : inviters;
     }
 
     /**

@@ -37,7 +37,11 @@ public final class EarlierAddresses {
                 compare(raft, leader.get().membership());
                 keepAddress(raft, leader.get());
             }
-            compare(raft, inviters);
+            if (!inviters.isEmpty()) {
+                // The inviter may have missed whole terms, and still be the only server that can give this one a
+                // majority.
+                listed.addEarlier(raft.membersUnchangedSince(inviters.at()), inviters.servers());
+            }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

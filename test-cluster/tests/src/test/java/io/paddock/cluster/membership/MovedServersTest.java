@@ -96,8 +96,14 @@ final class MovedServersTest {
             renumber(ensemble.servers());
             start(ensemble);
             stop(ensemble);
-            move(ensemble.servers());
             ServerProcess unaware = ensemble.server(SERVERS);
+            // Server 1 misses a term, so it gets no vote from the others.
+            ensemble.server(2).start();
+            unaware.start();
+            unaware.awaitServing(Deadline.in(TIMEOUT));
+            unaware.stop();
+            ensemble.server(2).stop();
+            move(ensemble.servers());
             Files.delete(unaware.dataFolder().resolve("listed-servers"));
 
             ensemble.server(1).start();
