@@ -40,7 +40,7 @@ public final class EarlierAddresses {
             if (!inviters.isEmpty()) {
                 // The inviter may have missed whole terms, and still be the only server that can give this one a
                 // majority.
-                listed.addEarlier(raft.membersUnchangedSince(inviters.at()), inviters.servers());
+                listed.confirmLines(raft.membersUnchangedSince(inviters.at()), inviters.servers());
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -116,6 +116,15 @@ public final class ListedServers {
         }
     }
 
+    /** Like {@link #addEarlier}, but only for members with a line. One peer's word alone may be a typing error in its file. */
+    synchronized void confirmLines(List<RaftMember> logged, List<RaftMember> reported) throws IOException {
+        addEarlier(
+                logged.stream()
+                        .filter(member -> state.known().containsKey(member.id()))
+                        .toList(),
+                reported);
+    }
+
     private static boolean isAt(EnsembleMember line, RaftMember member) {
         return line.raftAddress().port() == member.raftPort()
                 && line.peerAddress().port() == member.peerPort()

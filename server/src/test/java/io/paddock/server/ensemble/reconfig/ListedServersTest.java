@@ -95,6 +95,17 @@ class ListedServersTest {
     }
 
     @Test
+    void onePeerConfirmsALineButAddsNone() throws IOException {
+        ListedServers without = ListedServers.open(folder, List.of(), true);
+        without.confirmLines(List.of(member(OLD)), List.of(member("c:21:22")));
+        assertThat(without.current(member(OLD))).isEqualTo(member(OLD));
+
+        ListedServers with = start(NEW, true);
+        with.confirmLines(List.of(member(OLD)), List.of(member(NEW)));
+        assertThat(with.moved().current(1, "a:2")).isEqualTo("b:12");
+    }
+
+    @Test
     void anOwnLineAtAllAddressesIsConfirmedByItsPorts() throws IOException {
         ListedServers servers = start("0.0.0.0:11:12", true);
 
