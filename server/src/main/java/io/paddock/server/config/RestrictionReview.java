@@ -135,7 +135,7 @@ final class RestrictionReview {
         }
         String expected = "certificates of every public authority would be trusted: expected"
                 + " ssl.trustStore.location to be set as well";
-        refuseIf(!config.auth().x509SuperUser().isEmpty(), "X509AuthenticationProvider.superUser", expected);
+        refuseIf(config.auth().x509SuperUser().isPresent(), "X509AuthenticationProvider.superUser", expected);
         refuseIf(config.auth().enforcedSchemes().contains(AclScheme.X509), SCHEMES, expected);
         refuseIf(
                 config.operators().listed().stream()

@@ -30,7 +30,12 @@ final class ClientAuthenticationTest {
             AccessControl none = new AccessControl(
                     ConfigLoader.load(new String[0], new Properties()).config(), AccessPolicy::isSuper, () -> {});
             AccessPolicy policy = new AccessPolicy(
-                    Map.of(), Optional.of(sasl), false, new CertificateIdentity(""), Set.of("sasl"), none);
+                    Map.of(),
+                    Optional.of(sasl),
+                    false,
+                    new CertificateIdentity(Optional.empty()),
+                    Set.of("sasl"),
+                    none);
             ClientAuthentication client = new ClientAuthentication(policy, server.connectedClient(), "127.0.0.1");
             server.budget().addLasting(hasMemory ? 0 : server.budget().bytesMax());
 

@@ -45,7 +45,7 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
             throw new Failure(
                     Failure.LOGIN,
                     Failure.nameOf(ErrorCode.AUTH_FAILED),
-                    "log in with a user and a password (HTTP Basic), or with a certificate");
+                    "log in with a user and a password (HTTP Basic), or with a certificate that has a subject");
         }
         return new Caller(request.client().getAddress(), marked(proven, request), request.isSecure(), credentials);
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class CallerTest {
 
-    private static final CertificateIdentity CERTIFICATES = new CertificateIdentity("");
+    private static final CertificateIdentity CERTIFICATES = new CertificateIdentity(Optional.empty());
 
     @Test
     void aCertificateIsSufficientAndProvesItsSubject() throws Exception {

@@ -89,6 +89,14 @@ public final class Certificates {
         saveKey(alias, pair, signed, certificate(signer));
     }
 
+    /** Creates a key and a certificate signed by {@code signer} that has an alternative name, but no subject. */
+    void makeWithoutSubject(String alias, String signer) throws IOException, GeneralSecurityException {
+        KeyPair pair = newPair();
+        List<byte[]> extensions = List.of(Issuer.onlyForHost("localhost"));
+        Certificate signed = issuer(signer).certify(new X500Principal(""), pair.getPublic(), extensions);
+        saveKey(alias, pair, signed, certificate(signer));
+    }
+
     private static KeyPair newPair() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(new ECGenParameterSpec("secp256r1"));

@@ -92,6 +92,23 @@ final class ClientTlsTest {
     }
 
     @Test
+    void aCertificateWithoutASubjectGivesNoIdentity() throws Exception {
+        certificates.makeWithoutSubject("nameless", "root");
+        int port = FreePorts.next();
+        on(secure(ServerKind.PADDOCK, "p12", port), ensemble -> {
+            try (StateRecordingClient bob = client(port, "bob");
+                    StateRecordingClient nameless = client(port, "nameless")) {
+                bob.zookeeper().create("/own", new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+
+                assertThatThrownBy(() -> nameless.zookeeper().getData("/own", false, null))
+                        .isInstanceOf(KeeperException.NoAuthException.class);
+                assertThat(nameless.zookeeper().whoAmI().stream().map(info -> info.getAuthScheme()))
+                        .containsExactly("ip");
+            }
+        });
+    }
+
+    @Test
     @Tag("release")
     void zooKeeperGivesAClientTheSameIdentity() throws Exception {
         aClientHasTheIdentityOfItsCertificate(ServerKind.ZOOKEEPER, "p12");

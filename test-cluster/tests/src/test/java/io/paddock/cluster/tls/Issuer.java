@@ -48,6 +48,15 @@ record Issuer(X500Principal name, PrivateKey key) {
         return extension(ALTERNATIVE_NAMES, der(IP_ADDRESS, new byte[] {127, 0, 0, 1}), text(DNS_NAME, "localhost"));
     }
 
+    /** Returns the extension for a host name in a certificate without a subject, where it must be critical. */
+    static byte[] onlyForHost(String host) {
+        return der(
+                SEQUENCE,
+                objectId(ALTERNATIVE_NAMES),
+                der(BOOLEAN, new byte[] {-1}),
+                der(OCTETS, der(SEQUENCE, text(DNS_NAME, host))));
+    }
+
     /** Returns the extension for a host name. */
     static byte[] forHost(String host) {
         return extension(ALTERNATIVE_NAMES, text(DNS_NAME, host));

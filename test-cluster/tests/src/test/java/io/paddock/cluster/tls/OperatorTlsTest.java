@@ -109,6 +109,22 @@ final class OperatorTlsTest {
         }
     }
 
+    @Test
+    void aCertificateWithoutASubjectIsNoLogin() throws Exception {
+        certificates.makeWithoutSubject("nameless", "operator");
+        int port = FreePorts.next();
+        EnsembleSettings settings =
+                settings(ServerKind.PADDOCK, port, "admin.forceHttps", "true").withConfig("paddock.httpApi", "true");
+        String address = "https://127.0.0.1:" + port + "/v1/sessions";
+
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
+            ensemble.awaitServing();
+            await("the HTTP API serves", () -> get(address, "operator").statusCode() == 200);
+
+            assertThat(get(address, "nameless").statusCode()).isEqualTo(401);
+        }
+    }
+
     /** The pages start to serve a moment after the client port. */
     private static void await(String what, Callable<Boolean> condition) throws Exception {
         Deadline deadline = Deadline.in(TIMEOUT);
