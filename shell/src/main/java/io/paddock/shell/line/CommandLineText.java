@@ -2,6 +2,7 @@ package io.paddock.shell.line;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Splits what is typed into commands and words, as a POSIX shell does.
@@ -18,7 +19,17 @@ import java.util.List;
  * <p>A line break never separates words. In a script, a quote ends on its own line; {@link EnteredLines} allows more.
  */
 public final class CommandLineText {
+    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@+:,./-][\\w@%+=:,./-]*");
+
     private CommandLineText() {}
+
+    /**
+     * Returns what to type for a word, both at the prompt and in a POSIX shell. Every path, name and file in a command
+     * that a message offers for pasting goes through this method, because other clients choose the names of znodes.
+     */
+    public static String quoted(String word) {
+        return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
 
     /** Returns the words of a command line. Empty for a blank line or a comment, which starts with {@code #}. */
     public static List<String> words(String line) {
