@@ -20,8 +20,7 @@ from functools import cache
 from pathlib import Path
 from xml.etree import ElementTree
 
-import budget
-from jvm_starts import JvmStarts, process_fields
+import durations
 
 CPUS = sorted(os.sched_getaffinity(0))
 TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
@@ -34,7 +33,7 @@ IDLE_SECONDS = 2.0
 POLL_SECONDS = 0.25
 # A timed thread gets five times the share of another, which must not starve.
 TIMED_NICENESS = -7
-# utime, stime, cutime and cstime, among a process's fields.
+# utime, stime, cutime and cstime, among the fields after a process's name.
 CPU_TIMES = slice(11, 15)
 
 
@@ -42,14 +41,13 @@ CPU_TIMES = slice(11, 15)
 class Turn:
     connection: socket.socket
     pid: int
-    key: budget.Key
+    key: durations.Key
     is_timed: bool
     expected_seconds: float
     is_alone: bool = False
     dependants: int = 0
     began: float = 0
     cpu_before: float = 0
-    jvms: int = 0
 
 
 def choose(waiting: list[Turn], running: list[Turn], cpus: int,
@@ -108,7 +106,8 @@ def idle_seconds() -> float:
 
 def cpu_seconds(pid: int) -> float:
     """Includes the children that have ended, but no daemons."""
-    return sum(map(int, process_fields(pid)[CPU_TIMES])) / TICKS_PER_SECOND
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return sum(map(int, fields[CPU_TIMES])) / TICKS_PER_SECOND
 
 
 def set_niceness(pid: int, niceness: int) -> None:
@@ -124,25 +123,20 @@ def set_niceness(pid: int, niceness: int) -> None:
 class ClassQueue:
     def __init__(self, listener: socket.socket) -> None:
         self.listener = listener
-        self.expected = budget.read(budget.BUDGET)
+        self.expected = durations.read(durations.RECORDED)
         self.dependants = count_dependants(Path())
-        self.costs: dict[budget.Key, budget.Cost] = {}
+        self.costs: dict[durations.Key, durations.Cost] = {}
         self.waiting: list[Turn] = []
         self.running: list[Turn] = []
         self.idle_samples: deque[tuple[float, float]] = deque()
         self.niceness = os.getpriority(os.PRIO_PROCESS, 0)
         self.has_priority = True
-        self.jvm_starts: list[JvmStarts] = []
         try:
-            # It must see a short JVM before that ends.
+            # The queue must also run while a timed class takes all CPUs.
             os.setpriority(os.PRIO_PROCESS, 0, TIMED_NICENESS - 1)
         except PermissionError:
             self.has_priority = False
             print("Timed classes run alone: only root can raise a priority.")
-        try:
-            self.jvm_starts.append(JvmStarts())
-        except OSError as error:
-            print(f"Only servers are counted, not all JVMs: {error}.")
 
     def serve(self, command: list[str]) -> int:
         idle_before = idle_seconds()
@@ -153,22 +147,15 @@ class ClassQueue:
                     self.step()
             finally:
                 maven.terminate()
-        self.costs[budget.RUN] = budget.Cost(
+        self.costs[durations.RUN] = durations.Cost(
             idle_seconds() - idle_before,
-            sum(cost.cpu_seconds for cost in self.costs.values()), 0,
-            sum(cost.jvms for cost in self.costs.values()))
-        budget.write(budget.MEASURED, self.costs)
+            sum(cost.cpu_seconds for cost in self.costs.values()))
+        durations.write(durations.MEASURED, self.costs)
         return maven.returncode
 
     def step(self) -> None:
-        sources: list[socket.socket | JvmStarts] = [
-            self.listener, *self.jvm_starts,
-            *(turn.connection for turn in self.running)]
+        sources = [self.listener, *(turn.connection for turn in self.running)]
         ready = select.select(sources, [], [], POLL_SECONDS)[0]
-        for starts in self.jvm_starts:
-            for ancestors in starts.take() if starts in ready else []:
-                for turn in self.running:
-                    turn.jvms += turn.pid in ancestors
         for turn in list(self.running):
             if turn.connection in ready:
                 self.finish(turn)
@@ -189,7 +176,7 @@ class ClassQueue:
         key = (os.path.relpath(directory), name)
         self.waiting.append(Turn(
             connection, int(pid), key, kind == "timed",
-            self.expected.get(key, budget.UNLISTED).seconds,
+            self.expected.get(key, durations.Cost()).seconds,
             kind == "alone", self.dependants[key[0]]))
 
     def is_idle(self) -> bool:
@@ -219,12 +206,11 @@ class ClassQueue:
     def finish(self, turn: Turn) -> None:
         self.running.remove(turn)
         # A class with tests of two engines has two turns.
-        before = self.costs.get(turn.key, budget.Cost())
+        before = self.costs.get(turn.key, durations.Cost())
         try:
-            self.costs[turn.key] = budget.Cost(
+            self.costs[turn.key] = durations.Cost(
                 before.seconds + time.monotonic() - turn.began,
-                before.cpu_seconds + cpu_seconds(turn.pid) - turn.cpu_before,
-                0, before.jvms + turn.jvms)
+                before.cpu_seconds + cpu_seconds(turn.pid) - turn.cpu_before)
             if turn.is_timed and self.has_priority:
                 set_niceness(turn.pid, self.niceness)
         except OSError as error:

@@ -161,7 +161,6 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
     private static void run(Path folder, String... command) throws IOException, InterruptedException {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(folder.toFile()).inheritIO();
-        builder.environment().putAll(ServerArchives.PREPARATION);
         int status = builder.start().waitFor();
         if (status != 0) {
             throw new IllegalStateException(

@@ -20,9 +20,6 @@ import java.util.stream.Collectors;
  * which fails if temporary files are not executable. {@code -Dcluster.libraries} names the libraries of an installation.
  */
 final class ServerArchives {
-    /** The environment of a process whose work serves all tests, so that CI does not charge the first one for it. */
-    static final Map<String, String> PREPARATION = Map.of("CLUSTER_PREPARATION", "true");
-
     private static final String PROPERTY = "cluster.archives";
     private static final String UNPACK_PROGRAM = "io.paddock.store.UnpackLibraries";
     private static final Optional<Path> FOLDER =

@@ -188,9 +188,9 @@ public final class ServerProcess {
         });
     }
 
-    /** Starts a process without the class archive, in order to record one. It counts for no test's budget. */
+    /** Starts a process without the class archive, in order to record one. */
     void startWithoutArchive(List<String> jvmArguments) throws IOException {
-        startProcess(jvmArguments, ServerArchives.PREPARATION);
+        startProcess(jvmArguments, Map.of());
     }
 
     private void startProcess(List<String> jvmArguments, Map<String, String> variables) throws IOException {

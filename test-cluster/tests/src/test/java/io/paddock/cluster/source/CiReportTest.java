@@ -26,39 +26,18 @@ final class CiReportTest {
         "'', 1"
     })
     void ciPassesOnlyIfEveryClassHasRunAndPassedItsTests(String cases, int status) throws Exception {
-        ChildCommand.Result result = report(cases, 3, 5, "all\tall\t0\t0\t3\t5");
+        ChildCommand.Result result = report(cases);
 
         assertThat(result.output()).contains(" passed, ");
         assertThat(result.status()).as(result.output()).isEqualTo(status);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "4, 5, 9, 9, 'SampleTest in test-cluster/tests started 4 servers; its budget is 3'",
-        "3, 6, 9, 9, 'SampleTest in test-cluster/tests started 6 JVMs; its budget is 5'",
-        "3, 5, 2, 9, 'the run started 3 servers; its budget is 2'",
-        "3, 5, 9, 4, 'the run started 5 JVMs; its budget is 4'"
-    })
-    void oneStartBeyondTheBudgetFailsCi(int servers, int jvms, int serversOfRun, int jvmsOfRun, String message)
-            throws Exception {
-        ChildCommand.Result result =
-                report("<testcase/>", servers, jvms, "all\tall\t0\t0\t" + serversOfRun + "\t" + jvmsOfRun);
-
-        assertThat(result.output()).contains("OVER BUDGET: " + message, "idle for 7 s");
-        assertThat(result.status()).as(result.output()).isEqualTo(1);
-    }
-
-    /** Reports on a run of one class, whose budget is three servers and five JVMs. */
-    private ChildCommand.Result report(String cases, int servers, int jvms, String budgetOfRun) throws Exception {
-        for (String script : List.of(".ci/report.py", ".ci/budget.py")) {
+    private ChildCommand.Result report(String cases) throws Exception {
+        for (String script : List.of(".ci/report.py", ".ci/durations.py")) {
             write(script, Files.readString(Path.of("..", "..", script)));
         }
         write("module/target/surefire-reports/passed.xml", "<testsuite><testcase/></testsuite>");
         write("module/target/surefire-reports/other.xml", "<testsuite>" + cases + "</testsuite>");
-        String row = "header\ntest-cluster/tests\tSampleTest\t1\t1\t";
-        write(".ci/budget.tsv", row + "3\t5\n" + budgetOfRun);
-        write("target/class-costs.tsv", row + "0\t" + jvms + "\nall\tall\t7\t1\t0\t" + jvms);
-        write("test-cluster/target/costs.tsv", "1\t1\t1\t" + servers + "\tSampleTest");
         return ChildCommand.run(List.of(
                 "env",
                 "CI=true",
