@@ -66,6 +66,9 @@ final class Exchange implements AutoCloseable {
             if (!accepts(Place.QUERY, name)) {
                 throw Failure.badRequest("unknown parameter " + name);
             }
+            if (request.parameters().getOrDefault(name, "").isEmpty()) {
+                throw Failure.badRequest(name + " has no value; give it one, or leave it out");
+            }
         }
         for (Parameter condition : List.of(Parameter.IF_MATCH, Parameter.IF_NONE_MATCH)) {
             if (!operation.method().equals("GET")

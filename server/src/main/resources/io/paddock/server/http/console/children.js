@@ -51,7 +51,8 @@ export class ChildrenTable {
   async update() {
     const starts = this.#starts;
     try {
-      const address = znode(this.#path, {children: 'previews', encoding: 'none', limit: PAGE, after: starts.at(-1)});
+      const after = starts.at(-1);
+      const address = znode(this.#path, {children: 'previews', encoding: 'none', limit: PAGE, ...(after ? {after} : {})});
       /** @type {Omit<Page, 'records'>} */
       const {children, next} = await read(address, {signal: /** @type {any} */ (this.#signal)});
       const reply = JSON.stringify([starts, children, next]);

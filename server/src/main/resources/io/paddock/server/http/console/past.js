@@ -102,7 +102,8 @@ export function pastSection(path, restored, signal) {
     }
     const query = wanted;
     isLoading = true;
-    const log = await readPast(`log${encoded(path)}?${new URLSearchParams({...query, until, limit: String(CHANGES_MAX)})}`, note, stop)
+    const parameters = Object.entries({...query, until, limit: String(CHANGES_MAX)}).filter(([, value]) => value !== '');
+    const log = await readPast(`log${encoded(path)}?${new URLSearchParams(parameters)}`, note, stop)
       .catch(failure => ({failure}));
     isLoading = false;
     if (query !== wanted) {

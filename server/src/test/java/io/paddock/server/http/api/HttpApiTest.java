@@ -196,6 +196,17 @@ class HttpApiTest {
         assertThat(compact(send("GET /znodes/bank", ""))).contains("\"data\":\"/w==\"");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"dryRun", "dryRun="})
+    void aDryRunWithoutAValueChangesNothing(String query) throws Exception {
+        HttpResponse<String> reply =
+                send("POST /imports?" + query, "{\"steps\": [{\"create\": \"/dry\"}]}", "Content-Type", ApiNames.JSON);
+
+        assertThat(reply.statusCode()).isEqualTo(400);
+        assertThat(reply.body()).contains("dryRun");
+        assertThat(send("GET /znodes/dry", "").statusCode()).isEqualTo(404);
+    }
+
     private static HttpResponse<String> transaction(String steps) throws IOException, InterruptedException {
         return send("POST /transactions", steps, "Content-Type", "application/json");
     }
