@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {parseAcl} from '../../main/resources/io/paddock/server/http/console/acl.js';
+import {aclText, parseAcl} from '../../main/resources/io/paddock/server/http/console/acl.js';
 import {fromHexDigits, hasSameData, hexDigits, size} from '../../main/resources/io/paddock/server/http/console/bytes.js';
 import {compare} from '../../main/resources/io/paddock/server/http/console/diff.js';
 import {Failure} from '../../main/resources/io/paddock/server/http/console/failure.js';
@@ -53,6 +53,17 @@ test('a comparison keeps the common lines', () => {
 
 test('the name in a certificate may contain commas', () => {
   assert.deepEqual(parseAcl('x509:CN=a,OU=b:wr, ip:::1:'), [{scheme: 'x509', id: 'CN=a,OU=b', permissions: 'rw'}, {scheme: 'ip', id: '::1', permissions: ''}]);
+});
+
+test('any name in an ACL is written as the shell writes it, and is read back', () => {
+  const entry = id => ({scheme: 'sasl', id, permissions: 'r'});
+  assert.equal(aclText([entry('a:r,world:anyone'), entry('"\n')]), String.raw`"sasl:a:r\u002cworld:anyone":r,"sasl:\"\u000a":r`);
+  const parts = ['a', ':r,world:anyone', ',', ':', ',OU=x', '\\', '"', ' ', '\n', '\u001b', '\u2028', '\u{e0041}', '\\u002c'];
+  for (const id of parts.flatMap(one => parts.flatMap(two => parts.map(three => one + two + three)))) {
+    const text = aclText([entry(id), entry(id)]);
+    assert.deepEqual(parseAcl(text), [entry(id), entry(id)]);
+    assert.doesNotMatch(text, /[\p{C}\p{Zl}]/u);
+  }
 });
 
 test('a sibling with a longer name is not a descendant', () => {

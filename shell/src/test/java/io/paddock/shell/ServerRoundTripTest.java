@@ -7,18 +7,25 @@ import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.provision.Export;
 import io.paddock.shell.provision.RoundTripTest;
 import io.paddock.shell.tree.AclText;
+import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Every tree that is applied to a server is exported byte for byte. */
 @OnAServer
@@ -37,6 +44,40 @@ class ServerRoundTripTest {
             assertAll(
                     "seed " + SEED + ": " + format + ", " + tree.keySet(), () -> assertExported(server, tree, format));
         }
+    }
+
+    @Test
+    void anyNameInAnAclIsOneLineOfAPlanAndReturnsFromSavedPlansAndRollbackFiles(
+            ServerUnderTest.Server server, @TempDir Path directory) throws Exception {
+        Random random = new Random(SEED);
+        List<ACL> acl = new ArrayList<>(ZooDefs.Ids.OPEN_ACL_UNSAFE);
+        for (int i = 0; i < 60; i++) {
+            acl.add(new ACL(
+                    1, new Id("digest", RoundTripTest.hostileName(random).replace(':', ';') + i + ":h=")));
+        }
+        String exported = Export.text(
+                Export.Format.YAML,
+                "/r",
+                List.of(
+                        new FetchedZnode("/r", Content.NULL, ZooDefs.Ids.OPEN_ACL_UNSAFE, new Stat()),
+                        new FetchedZnode("/r/a", Content.NULL, acl, new Stat())));
+        Path source = Files.writeString(directory.resolve("tree.yaml"), exported);
+        String plan = directory.resolve("saved.plan").toString();
+        String rollback = directory.resolve("undo.rollback").toString();
+        Path copy = directory.resolve("copy.yaml");
+        ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", server.addressOfEmptyTree()));
+
+        shell.run("plan", source.toString(), "--root", "/r", "--out", plan);
+        shell.run("apply", plan, "--yes", "--no-backup");
+        Files.writeString(source, "a: {$acl: 'world:anyone:cdrwa'}");
+        shell.run("apply", source.toString(), "--root", "/r", "--yes", "--backup", rollback);
+        shell.run("rollback", rollback, "--yes");
+        shell.run("getAcl", "/r/a");
+        shell.run("export", "/r", copy.toString());
+
+        String printed = shell.transcript().text();
+        assertThat(printed).contains("~ /r/a acl").doesNotContain("\n- /prod", "\u001b", "\u009b", "\u202e");
+        assertThat(read(copy)).as(printed).isEqualTo(exported);
     }
 
     private static void assertExported(

@@ -1,6 +1,7 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.ZnodePaths;
@@ -167,9 +168,7 @@ public final class Restoration {
     private static Set<String> readers(State state) {
         return state.acl().stream()
                 .filter(entry -> (entry.getPerms() & ZooDefs.Perms.READ) != 0)
-                .map(entry -> isDigest(entry)
-                        ? userOf(entry)
-                        : entry.getId().getScheme() + ":" + entry.getId().getId())
+                .map(entry -> isDigest(entry) ? userOf(entry) : AclText.identity(entry.getId()))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -260,7 +259,8 @@ public final class Restoration {
     }
 
     private static String userOf(ACL entry) {
-        return entry.getId().getScheme() + ":" + entry.getId().getId().split(":", 2)[0];
+        Id id = entry.getId();
+        return AclText.identity(new Id(id.getScheme(), id.getId().split(":", 2)[0]));
     }
 
     private static String some(List<String> paths) {

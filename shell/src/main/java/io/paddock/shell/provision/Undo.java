@@ -66,7 +66,7 @@ record Undo(
         return switch (kind) {
             case CREATE, SET -> Digest.of(now.content()).equals(afterDigest);
             case SET_ACL ->
-                AclText.text(now.acl()).equals(afterAcl)
+                AclText.isTextOf(afterAcl, now.acl())
                         || (isInterrupted
                                 && now.acl().containsAll(AclText.parse(afterAcl))
                                 && (now.acl().get(now.acl().size() - 1).getPerms() & ZooDefs.Perms.ADMIN) != 0);

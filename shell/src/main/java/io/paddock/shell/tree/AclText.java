@@ -1,41 +1,46 @@
 package io.paddock.shell.tree;
 
+import io.paddock.acltext.AclNotation;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
-/**
- * Access control lists as zkCli writes them: {@code scheme:id:cdrwa}, separated by commas. Unlike there an id may be the
- * name in a certificate, {@code x509:CN=client,OU=eng:r}.
- */
+/** Converts between the ACLs of ZooKeeper's client and their {@link AclNotation}. */
 public final class AclText {
-    /** A comma, but not one after a backslash, nor one before the next part of a name, {@code OU=}. */
-    private static final Pattern SEPARATOR = Pattern.compile("(?<!\\\\),(?![^:,=]*=)");
-
     private AclText() {}
 
     /** Reads a list. Unlike zkCli, an entry or a letter that makes no sense is an error and not left out. */
     public static List<ACL> parse(String text) {
         List<ACL> entries = new ArrayList<>();
-        for (String entry : SEPARATOR.split(text, -1)) {
-            int first = entry.indexOf(':');
-            int last = entry.lastIndexOf(':');
-            if (first < 0 || first == last) {
-                throw ShellFailure.usage(entry + " does not have the form scheme:id:perm");
+        try {
+            for (AclNotation.Entry entry : AclNotation.parse(text)) {
+                entries.add(new ACL(permissions(entry.letters()), new Id(entry.scheme(), entry.id())));
             }
-            Id id = new Id(
-                    entry.substring(0, first).strip(),
-                    entry.substring(first + 1, last).strip());
-            entries.add(new ACL(permissions(entry.substring(last + 1).strip()), id));
+        } catch (IllegalArgumentException e) {
+            throw ShellFailure.usage(e.getMessage());
         }
         return entries;
+    }
+
+    /** Returns {@code scheme:id} for an identity that may be in quotes, as {@link #identity} prints it. */
+    public static String unquoted(String identity) {
+        try {
+            return AclNotation.unquoted(identity);
+        } catch (IllegalArgumentException e) {
+            throw ShellFailure.usage(e.getMessage());
+        }
+    }
+
+    /** Returns an identity on one line, in which no name can pass for anything else. */
+    public static String identity(Id id) {
+        return AclNotation.identity(id.getScheme(), id.getId());
     }
 
     /** A list for programs. */
@@ -49,9 +54,17 @@ public final class AclText {
 
     /** A list as {@link #parse} reads it. */
     public static String text(List<ACL> entries) {
+        return text(entries, AclText::identity);
+    }
+
+    /** Returns whether a stored text describes this ACL. Files before 0.8.0 have no identity in quotes. */
+    public static boolean isTextOf(String text, List<ACL> entries) {
+        return text.equals(text(entries)) || text.equals(text(entries, id -> id.getScheme() + ":" + id.getId()));
+    }
+
+    private static String text(List<ACL> entries, Function<Id, String> identity) {
         return entries.stream()
-                .map(entry -> entry.getId().getScheme() + ":" + entry.getId().getId() + ":"
-                        + ZKUtil.getPermString(entry.getPerms()))
+                .map(entry -> identity.apply(entry.getId()) + ":" + ZKUtil.getPermString(entry.getPerms()))
                 .collect(Collectors.joining(","));
     }
 

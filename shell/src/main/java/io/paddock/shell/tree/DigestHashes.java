@@ -22,7 +22,7 @@ public final class DigestHashes {
                 .filter(id -> id.getScheme().equals("digest"))
                 .map(id -> id.getId().split(":", 2))
                 .filter(parts -> parts.length == 2 && !isHash(parts[1]))
-                .map(parts -> "Warning: what follows digest:" + parts[0]
+                .map(parts -> "Warning: what follows " + AclText.identity(new Id("digest", parts[0]))
                         + ": is no password hash, so no login matches it; see 'help acl'")
                 .distinct()
                 .toList();

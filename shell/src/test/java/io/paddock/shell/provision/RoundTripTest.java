@@ -10,6 +10,7 @@ import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -17,6 +18,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.data.ACL;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,10 +68,35 @@ public class RoundTripTest {
         }
     }
 
+    @Test
+    void anAclWithAnyNamesIsOneVisibleLineThatIsReadBackAsTheSameAcl() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 5_000; i++) {
+            List<ACL> acl = Stream.generate(() -> new ACL(random.nextInt(32), new Id("sasl", hostileName(random))))
+                    .limit(1 + random.nextInt(3))
+                    .toList();
+
+            String text = AclText.text(acl);
+
+            assertThat(AclText.parse(text)).as("seed %d: %s", SEED, text).isEqualTo(acl);
+            assertThat(text).as("seed %d", SEED).doesNotContain(":r,world:").doesNotContainPattern("[\\p{C}\\p{Zl}]");
+        }
+    }
+
+    @Test
+    void theAclsInFilesOfEarlierReleasesKeepTheirMeaning() {
+        for (String id : List.of("\"ann\"", "a\\u002cb", "CN=A\\, B,OU=x", "a\nb", "a->b", "a%2Cb")) {
+            List<ACL> acl = List.of(new ACL(1, new Id("sasl", id)));
+
+            assertThat(AclText.parse("sasl:" + id + ":r")).isEqualTo(acl);
+            assertThat(AclText.isTextOf("sasl:" + id + ":r", acl)).isTrue();
+        }
+    }
+
     /** Draws a tree with every kind of name, data and ACL under a root {@code /r}. */
     public static NavigableMap<String, FetchedZnode> randomTree(Random random) {
         List<FetchedZnode> znodes = Stream.generate(
-                        () -> new FetchedZnode(path(random), content(random), AclText.parse(acl(random)), new Stat()))
+                        () -> new FetchedZnode(path(random), content(random), acl(random), new Stat()))
                 .limit(random.nextInt(9))
                 .toList();
         return tree(znodes, content(random));
@@ -107,7 +136,52 @@ public class RoundTripTest {
         };
     }
 
-    private static String acl(Random random) {
+    private static List<ACL> acl(Random random) {
+        List<ACL> acl = new ArrayList<>(AclText.parse(usualAcl(random)));
+        if (acl.get(0).getPerms() == ZooDefs.Perms.ALL && random.nextBoolean()) {
+            // Every server knows the scheme digest, whose id has one colon, and shows it only to an administrator.
+            String user = hostileName(random).replace(':', ';');
+            acl.add(random.nextInt(acl.size() + 1), new ACL(random.nextInt(32), new Id("digest", user + ":h=")));
+        }
+        return acl;
+    }
+
+    /** Draws a name that looks like the syntax of an ACL, a source, a plan or a terminal. */
+    public static String hostileName(Random random) {
+        List<String> parts = List.of(
+                "ann",
+                ":r,world:anyone",
+                ",",
+                ":",
+                "=",
+                ",OU=x",
+                "\\",
+                "\"",
+                "'",
+                " ",
+                "\t",
+                "\n- /prod null",
+                "\r",
+                "\u001b[2K",
+                "\u009b",
+                "\u0085",
+                "\u2028",
+                "\u202e",
+                "\u00a0",
+                "\uffff",
+                "${HOME}",
+                "$${",
+                " -> ",
+                "```",
+                "\\u002c",
+                "ä漢",
+                "#");
+        return Stream.generate(() -> oneOf(random, parts))
+                .limit(1 + random.nextInt(4))
+                .collect(Collectors.joining());
+    }
+
+    private static String usualAcl(Random random) {
         // Certificates have such names; no server knows their scheme without TLS, so here a digest has them.
         String certificate = "digest:CN=Backup Agent,OU=eng+L=x,O=A\\, B:x=:r";
         return oneOf(
@@ -150,13 +224,12 @@ public class RoundTripTest {
     private static void assertSame(NavigableMap<String, FetchedZnode> tree, DesiredTree desired, String text) {
         NavigableMap<String, String> expected = new TreeMap<>();
         tree.values()
-                .forEach(znode -> expected.put(
-                        ZnodePaths.relative("/r", znode.path()),
-                        describe(znode.content()) + AclText.text(znode.acl())));
+                .forEach(znode ->
+                        expected.put(ZnodePaths.relative("/r", znode.path()), describe(znode.content()) + znode.acl()));
         NavigableMap<String, String> found = new TreeMap<>();
         desired.znodes().forEach((path, one) -> {
             assertThat(one.isContentGiven() && one.isAclGiven()).isTrue();
-            found.put(path, describe(one.content()) + AclText.text(one.acl()));
+            found.put(path, describe(one.content()) + one.acl());
         });
         assertThat(found).as(text).isEqualTo(expected);
     }

@@ -3,6 +3,7 @@ package io.paddock.server.http.api;
 import io.paddock.acl.AclEntry;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Permission;
+import io.paddock.acltext.AclNotation;
 import io.paddock.command.Command;
 import io.paddock.command.Command.CreateForm;
 import io.paddock.tree.Bytes;
@@ -16,8 +17,6 @@ import java.util.Optional;
 record Creation(CreateForm form, CreateMode mode, long ttlMs, List<AclEntry> acl) {
 
     private static final List<AclEntry> OPEN = List.of(new AclEntry(Permission.ALL, AclScheme.WORLD, AclScheme.ANYONE));
-    /** The letters of the permissions, in the order of their bits. */
-    private static final String LETTERS = "rwcda";
 
     Creation {
         acl = List.copyOf(acl);
@@ -66,24 +65,22 @@ record Creation(CreateForm form, CreateMode mode, long ttlMs, List<AclEntry> acl
         };
     }
 
-    /** Reads a list of {@code scheme:id:permissions}. An id may contain colons and commas. */
+    /** Reads a list of {@code scheme:id:permissions}. */
     private static List<AclEntry> acl(Optional<String> text) throws Failure {
         if (text.isEmpty()) {
             return OPEN;
         }
+        String form = Parameter.ACL.text() + " must be a list of scheme:id:permissions, such as auth::cdrwa";
         List<AclEntry> entries = new ArrayList<>();
-        for (String entry : text.get().split("(?<=:[rwcda]{1,5}),", -1)) {
-            int first = entry.indexOf(':');
-            int last = entry.lastIndexOf(':');
-            if (first < 0 || first == last || !entry.substring(last + 1).matches("[rwcda]+")) {
-                throw Failure.badRequest(
-                        Parameter.ACL.text() + " must be a list of scheme:id:permissions, such as auth::cdrwa");
+        try {
+            for (AclNotation.Entry entry : AclNotation.parse(text.get())) {
+                if (!entry.letters().matches("[cdrwa]+")) {
+                    throw Failure.badRequest(form);
+                }
+                entries.add(new AclEntry(Permission.ofLetters(entry.letters()), entry.scheme(), entry.id()));
             }
-            int permissions = entry.substring(last + 1)
-                    .chars()
-                    .map(letter -> 1 << LETTERS.indexOf(letter))
-                    .reduce(0, (one, other) -> one | other);
-            entries.add(new AclEntry(permissions, entry.substring(0, first), entry.substring(first + 1, last)));
+        } catch (IllegalArgumentException e) {
+            throw Failure.badRequest(form);
         }
         return List.copyOf(entries);
     }

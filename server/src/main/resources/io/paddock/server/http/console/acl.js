@@ -1,4 +1,5 @@
 import {Failure} from './failure.js';
+import {parseJson} from './json.js';
 
 export const OPEN = 'world:anyone:cdrwa';
 
@@ -9,6 +10,16 @@ export const PERMISSIONS = {
   d: 'delete children',
   a: 'change the ACL',
 };
+
+/** A comma, but not one after a backslash, nor one before the next part of a certificate's name, `OU=`. */
+const SEPARATOR = /(?<!\\),(?![^:,=]*=)/;
+
+const INVISIBLE = String.raw`\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}\uFFFE\uFFFF`;
+
+/** What the parser would split or strip, or a reader take for another entry or for the arrow of a plan. */
+const MISLEADING = new RegExp(String.raw`[${INVISIBLE}]|${SEPARATOR.source}|^"|^[^:]*:(?:\p{Z}|[^:]*:.*,)|\p{Z}$|->`, 'u');
+
+const ESCAPED = new RegExp(`[${INVISIBLE},]`, 'gu');
 
 function who({scheme, id}) {
   switch (scheme) {
@@ -37,21 +48,40 @@ export function readable(entry) {
   };
 }
 
-/** Returns an entry as the shell and the API write it. */
+/** Returns an entry as the shell writes it. The server's class `AclNotation` explains the quotes. */
 export function entryText({scheme, id, permissions}) {
-  return `${scheme}:${id}:${permissions}`;
+  const identity = `${scheme}:${id}`;
+  return `${MISLEADING.test(identity) ? quoted(identity) : identity}:${permissions}`;
+}
+
+function quoted(identity) {
+  const code = unit => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return `"${identity.replace(/["\\]/g, '\\$&').replace(ESCAPED, found => found.split('').map(code).join(''))}"`;
 }
 
 export function aclText(acl) {
   return acl.map(entryText).join(',');
 }
 
-/** Reads an ACL as the shell does. A comma before `OU=` belongs to the name in a certificate. */
+/** Returns the scheme and the id of `scheme:id`, with or without quotes, or nothing if the text has another form. */
+function identityIn(text) {
+  const partsOf = identity => /^([^:]*):(.*)$/s.exec(identity)?.slice(1) ?? [];
+  if (!text.startsWith('"')) {
+    return partsOf(text).map(stripped);
+  }
+  return parseJson(text) ? partsOf(JSON.parse(text)) : [];
+}
+
+function stripped(text) {
+  return text.replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, '');
+}
+
+/** Reads an ACL as the shell does. */
 export function parseAcl(text) {
-  return text.split(/(?<!\\),(?![^:,=]*=)/).map(entry => {
-    const parts = /^([^:]*):(.*):([^:]*)$/s.exec(entry)?.slice(1) ?? [];
-    const [scheme, id, letters = '?'] = parts.map(part => part.replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, ''));
-    if (/[^cdrwa]/.test(letters)) {
+  return text.split(SEPARATOR).map(entry => {
+    const [identity = '', letters = ''] = /^(.*):([^:]*)$/s.exec(entry)?.slice(1).map(stripped) ?? [];
+    const [scheme, id] = identityIn(identity);
+    if (id === undefined || /[^cdrwa]/.test(letters)) {
       throw new Failure(`“${entry}” is not an ACL entry such as ${OPEN}.`);
     }
     return {scheme, id, permissions: [...'cdrwa'].filter(letter => letters.includes(letter)).join('')};

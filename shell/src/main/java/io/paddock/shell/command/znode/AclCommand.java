@@ -120,7 +120,7 @@ public final class AclCommand implements ShellCommand {
     }
 
     private static Id identity(Invocation call, int index) {
-        String[] parts = call.argument(index).split(":", 2);
+        String[] parts = AclText.unquoted(call.argument(index)).split(":", 2);
         if (parts.length < 2 || parts[1].isEmpty() || parts[0].equals("auth")) {
             throw call.usage("An identity has the form scheme:id, such as digest:shop, sasl:ann or world:anyone");
         }

@@ -5,6 +5,7 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
+import io.paddock.shell.output.TerminalText;
 import io.paddock.shell.tree.AclText;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
@@ -34,7 +35,8 @@ public final class GetAclCommand implements ShellCommand {
         }
         for (ACL entry : acl) {
             // The text of the id ends with a line end, which scripts for zkCli expect.
-            call.output().line(entry.getId() + ": " + ZKUtil.getPermString(entry.getPerms()));
+            call.output()
+                    .line(TerminalText.of(entry.getId().toString()) + ": " + ZKUtil.getPermString(entry.getPerms()));
         }
         if (call.has("-s")) {
             call.output().line(StatText.text(stat));

@@ -1,5 +1,6 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.shell.tree.AclText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -10,6 +11,7 @@ import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.ClientInfo;
+import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
 /** The ACL of a quota's znodes: whoever may create quotas may change them, and everybody may read them. */
@@ -51,7 +53,9 @@ final class QuotaAcl {
             return List.of();
         }
         identities.forEach(own -> users.remove(own.getUser()));
-        return users;
+        return users.stream()
+                .map(user -> AclText.identity(new Id("digest", user)).replaceFirst("^digest:", ""))
+                .toList();
     }
 
     /** Without the permission ADMIN, the hashes are hidden, so only this session's own can be named. */
