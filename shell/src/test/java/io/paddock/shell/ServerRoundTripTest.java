@@ -71,7 +71,7 @@ class ServerRoundTripTest {
         shell.run("apply", plan, "--yes", "--no-backup");
         Files.writeString(source, "a: {$acl: 'world:anyone:cdrwa'}");
         shell.run("apply", source.toString(), "--root", "/r", "--yes", "--backup", rollback);
-        shell.run("rollback", rollback, "--yes");
+        shell.run("rollback", rollback, "--yes", "--no-backup");
         shell.run("getAcl", "/r/a");
         shell.run("export", "/r", copy.toString());
 
