@@ -1,5 +1,6 @@
 package io.paddock.shell.command.dispatch;
 
+import io.paddock.spelling.EditDistance;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -41,28 +42,7 @@ final class NearestName {
         int stepsMax = Math.min(STEPS_MAX, typed.length() / 2);
         return names.stream()
                 .filter(name -> Math.abs(name.length() - lower.length()) <= stepsMax)
-                .filter(name -> steps(lower, name.toLowerCase(Locale.ROOT)) <= stepsMax)
-                .min(Comparator.comparingInt(name -> steps(lower, name.toLowerCase(Locale.ROOT))));
-    }
-
-    /** A step adds, removes or replaces a letter, or swaps two neighbours. */
-    private static int steps(String from, String to) {
-        int[][] steps = new int[from.length() + 1][to.length() + 1];
-        for (int row = 0; row <= from.length(); row++) {
-            for (int column = 0; column <= to.length(); column++) {
-                if (row == 0 || column == 0) {
-                    steps[row][column] = row + column;
-                    continue;
-                }
-                int replaced = steps[row - 1][column - 1] + (from.charAt(row - 1) == to.charAt(column - 1) ? 0 : 1);
-                int fewest = Math.min(replaced, 1 + Math.min(steps[row - 1][column], steps[row][column - 1]));
-                boolean isSwap = row > 1
-                        && column > 1
-                        && from.charAt(row - 1) == to.charAt(column - 2)
-                        && from.charAt(row - 2) == to.charAt(column - 1);
-                steps[row][column] = isSwap ? Math.min(fewest, steps[row - 2][column - 2] + 1) : fewest;
-            }
-        }
-        return steps[from.length()][to.length()];
+                .filter(name -> EditDistance.between(lower, name.toLowerCase(Locale.ROOT)) <= stepsMax)
+                .min(Comparator.comparingInt(name -> EditDistance.between(lower, name.toLowerCase(Locale.ROOT))));
     }
 }

@@ -1,4 +1,4 @@
-package io.paddock.server.config;
+package io.paddock.spelling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
@@ -9,14 +9,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SpellingTest {
+class EditDistanceTest {
 
     private static final long SEED = Long.getLong("paddock.seed", 1);
 
     @ParameterizedTest
     @CsvSource({"abc,abc,0", "abc,abd,1", "abc,ab,1", "abc,xabc,1", "abc,acb,1", "'',abc,3", "kitten,sitting,3"})
     void theDistanceCountsTheLettersToChange(String a, String b, int distance) {
-        assertThat(Spelling.distance(a, b)).isEqualTo(distance);
+        assertThat(EditDistance.between(a, b)).isEqualTo(distance);
     }
 
     @Test
@@ -27,9 +27,9 @@ class SpellingTest {
             String b = word(random);
 
             assertAll("seed " + SEED + ": " + a + ", " + b, () -> {
-                int distance = Spelling.distance(a, b);
+                int distance = EditDistance.between(a, b);
                 assertThat(distance)
-                        .isEqualTo(Spelling.distance(b, a))
+                        .isEqualTo(EditDistance.between(b, a))
                         .isLessThanOrEqualTo(Math.max(a.length(), b.length()));
                 assertThat(distance == 0).isEqualTo(a.equals(b));
             });
