@@ -66,6 +66,11 @@ public record PeerStatus(
         this(release, report, digests, stats, marks, clockMs, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
+    /** Returns whether the server runs a release before 0.7.0. The first ones do not report their release. */
+    public boolean isOutdated() {
+        return release.filter(known -> known.format() >= Release.FORMAT_MIN).isEmpty();
+    }
+
     /** Returns the server's newest term, or 0 while it starts. */
     public long term() {
         return report.map(PeerReport::term).orElse(0L);

@@ -95,11 +95,6 @@ enum FaultKind {
         return this == INCIDENT || this == DISASTER;
     }
 
-    /** Returns whether the first release survives the fault. It has known bugs with wiped servers, slow links and changes of members. */
-    boolean suitsFirstRelease() {
-        return !isExclusive() && this != LEAVE && this != OBSERVE && this != SLOW_LINK;
-    }
-
     /** Returns whether servers lose the data that they have not flushed. */
     boolean isPowerCut() {
         return this == POWER_CUT || this == POWER_CUT_MAJORITY || this == POWER_CUT_ALL || this == BACKLOG_POWER_CUT;

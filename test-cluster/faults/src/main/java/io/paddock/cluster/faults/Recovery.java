@@ -23,7 +23,7 @@ final class Recovery {
     private Recovery() {}
 
     /**
-     * Waits until each server of this build or the previous release has loaded its state. It answers {@code ruok} long
+     * Waits until each server has loaded its state. It answers {@code ruok} long
      * before that, and the CPUs determine how long the rest of its start takes, so only a server that hangs exceeds this limit.
      *
      * @throws io.paddock.cluster.time.DeadlinePassedException if a start hangs
@@ -31,11 +31,9 @@ final class Recovery {
     static void awaitStarts(Servers servers, SoakOptions options) throws InterruptedException {
         Deadline deadline = options.nextStep();
         for (ServerProcess server : servers.all()) {
-            if (server.release().stream().allMatch(build -> build.name().equals(Release.PREVIOUS.commit()))) {
-                deadline.await(
-                        "server " + server.id() + " completes its start after the faults",
-                        () -> !server.isAlive() || hasLoadedState(server));
-            }
+            deadline.await(
+                    "server " + server.id() + " completes its start after the faults",
+                    () -> !server.isAlive() || hasLoadedState(server));
         }
     }
 

@@ -79,9 +79,7 @@ final class Round {
             List<List<Fault>> drawn = Fault.draw(seed, options.faults(), options.waves());
             for (List<Fault> faults : drawn.subList(options.skippedWaves(), drawn.size())) {
                 clients.abandonSessions("wave-" + waves.size());
-                disturb(faults.stream()
-                        .filter(fault -> upgrade.isEmpty() || options.release().survives(fault.kind()))
-                        .toList());
+                disturb(faults);
                 report("watches", clients.watches().problems());
                 report("sessions", clients.watches().sessionProblems());
                 if (!violations.isEmpty()) {

@@ -124,7 +124,7 @@ public final class Servers implements AutoCloseable {
                 servers.votes.put(server.id(), new VoteChecker(server.id(), server.log(), server.dataFolder()));
                 server.install(
                         server.id() <= options.stalls().oldServers()
-                                ? Optional.of(options.release().build())
+                                ? Optional.of(ReleasedBuild.of(ReleasedBuild.PREVIOUS))
                                 : build);
             }
             servers.bootstrapAndGrow();
@@ -422,14 +422,10 @@ public final class Servers implements AutoCloseable {
         // A process that has not started yet just ends.
         boolean isServing = ensemble.server(id).words().role().isPresent();
         int status = ensemble.server(id).stop();
-        // ZooKeeper and the first release exit with the status of the signal.
-        if (isServing && status != 0 && isPaddock() && !runsFirstRelease(id)) {
+        // ZooKeeper exits with the status of the signal.
+        if (isServing && status != 0 && isPaddock()) {
             add("servers", "server " + id + " exited with status " + status + " when it was asked to stop");
         }
-    }
-
-    private boolean runsFirstRelease(int id) {
-        return ensemble.server(id).release().map(ReleasedBuild::name).equals(Optional.of(ReleasedBuild.FIRST));
     }
 
     /** Records a problem if a server that is down does not have its last vote on disk. */

@@ -54,7 +54,7 @@ final class SessionRun {
         kazooObstacle.ifPresent(reason ->
                 progress.println("Java clients replace kazoo, which needs Debian's python3-kazoo (" + reason + ")"));
         Optional<ReleasedBuild> build = options.sessions().runsPreviousRelease()
-                ? Optional.of(options.release().build())
+                ? Optional.of(ReleasedBuild.of(ReleasedBuild.PREVIOUS))
                 : Optional.empty();
         progress.println("starting an ensemble with " + setup.options());
         Deadline end = Deadline.in(Duration.ofSeconds(options.seconds()));

@@ -116,7 +116,7 @@ final class SoakCommandLine {
     @Option(names = "--allowance", paramLabel = "N", description = "with --sessions, 2 doubles the time for an expiry")
     private int allowance = 1;
 
-    @Option(names = "--previous-release", description = "with --sessions, all servers run the earlier release")
+    @Option(names = "--previous-release", description = "with --sessions, all servers run the previous release")
     private boolean runsPreviousRelease;
 
     @Option(
@@ -128,11 +128,8 @@ final class SoakCommandLine {
     @Option(
             names = "--old-servers",
             paramLabel = "N",
-            description = "with the same, servers 1 to N run the earlier release")
+            description = "with the same, servers 1 to N run the previous release")
     private int oldServers;
-
-    @Option(names = "--release", paramLabel = "VERSION", description = "the earlier release, or its commit" + DEFAULT)
-    private String release = Release.PREVIOUS.version();
 
     @Option(names = "--help", usageHelp = true, description = "print this")
     private boolean wantsHelp;
@@ -158,7 +155,7 @@ final class SoakCommandLine {
     @Option(names = "--small-memory", description = "the servers have a tiny heap and cache")
     private boolean hasSmallMemory;
 
-    @Option(names = "--upgrade", description = "each round upgrades a new ensemble from the earlier release")
+    @Option(names = "--upgrade", description = "each round upgrades a new ensemble from the previous release")
     private boolean upgrades;
 
     @Option(names = "--home", hidden = true)
@@ -208,7 +205,6 @@ final class SoakCommandLine {
                 bugs(),
                 stallOptions(given, setup),
                 sessionOptions,
-                Release.named(release),
                 wantsHelp ? Task.HELP : task);
     }
 
@@ -289,9 +285,6 @@ final class SoakCommandLine {
         }
         int voters = within("--servers", servers, 3, SERVERS_MAX);
         int first = given.hasMatchedOption("--founders") ? within("--founders", founders, 1, voters) : voters;
-        if (upgrades && first < voters && Release.named(release).isFirst()) {
-            throw new UsageException("with --upgrade from 0.1.0, all voters must be founders");
-        }
         return Optional.of(new Setup(voters, within("--observers", observers, 0, SERVERS_MAX), first, features));
     }
 

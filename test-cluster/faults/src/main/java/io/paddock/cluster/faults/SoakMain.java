@@ -126,12 +126,7 @@ public final class SoakMain {
 
     private Setup drawSetup() {
         Setup drawn = Setup.draw(seed);
-        if (!options.mayUpgrade()) {
-            return drawn.without(Feature.UPGRADE);
-        }
-        return drawn.has(Feature.UPGRADE) && options.release().isFirst()
-                ? new Setup(drawn.voters(), drawn.observers(), drawn.voters(), drawn.features())
-                : drawn;
+        return options.mayUpgrade() ? drawn : drawn.without(Feature.UPGRADE);
     }
 
     /** Returns the seed at which a new ensemble replaces the one that starts now. */
@@ -145,7 +140,7 @@ public final class SoakMain {
     private boolean survives(Setup first, Deadline end) throws IOException, InterruptedException, KeeperException {
         progress.println("seed " + seed + "; starting an ensemble with " + first.options());
         Optional<ReleasedBuild> build =
-                first.has(Feature.UPGRADE) ? Optional.of(options.release().build()) : Optional.empty();
+                first.has(Feature.UPGRADE) ? Optional.of(ReleasedBuild.of(ReleasedBuild.PREVIOUS)) : Optional.empty();
         long endSeed = endSeed();
         try (Servers servers = Servers.start(options, first, build)) {
             Setup setup = first;

@@ -27,7 +27,6 @@ import java.util.Optional;
  * @param bugs the planted bugs to look for
  * @param stalls the options of stalls
  * @param sessions the options of the cases of sessions
- * @param release the earlier release, for upgrades and old servers
  * @param task what to do
  */
 record SoakOptions(
@@ -45,7 +44,6 @@ record SoakOptions(
         List<PlantedBug> bugs,
         StallOptions stalls,
         SessionOptions sessions,
-        Release release,
         Task task) {
     private static final Duration SHORTEST_SESSION = Duration.ofSeconds(40);
     private static final int SESSION_TICKS_MAX = 20;
@@ -93,7 +91,7 @@ record SoakOptions(
         HELP
     }
 
-    /** Returns whether an ensemble may begin with an earlier release, which only the history of the repository has. */
+    /** Returns whether an ensemble may begin with the previous release, which only the history of the repository has. */
     boolean mayUpgrade() {
         return task == Task.TEST
                 && setup.map(given -> given.has(Feature.UPGRADE)).orElseGet(() -> Files.exists(home.resolve(".git")));
@@ -116,7 +114,6 @@ record SoakOptions(
                 bugs,
                 stalls,
                 sessions,
-                release,
                 task);
     }
 
@@ -137,7 +134,6 @@ record SoakOptions(
                 bugs,
                 stalls,
                 sessions,
-                release,
                 task);
     }
 
@@ -170,9 +166,6 @@ record SoakOptions(
             command += " --pace " + pace.beat().toMillis();
         }
         command += stalls.options() + sessions.options();
-        if (!release.equals(Release.PREVIOUS)) {
-            command += " --release " + release.version();
-        }
         if (task != Task.STALL && task != Task.SESSIONS && faults.size() < FaultKind.values().length) {
             command += " --faults " + FaultKind.titles(faults);
         }

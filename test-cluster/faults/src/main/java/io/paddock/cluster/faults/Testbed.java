@@ -80,7 +80,6 @@ public final class Testbed implements AutoCloseable {
                 List.of(),
                 StallOptions.NONE,
                 SessionOptions.NONE,
-                Release.PREVIOUS,
                 SoakOptions.Task.TEST);
         return new Testbed(Servers.start(options, setup, build, settings), options);
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs {@code bin/soak --sessions}. A dead client's lock may remain for twice the promised time, because other tests share the
- * machine. With {@code -Dsessions.previousRelease=true}, the servers run release 0.5.0, which fails this test.
+ * machine.
  */
 @Tag("timed")
 final class SessionRoundTest {
@@ -43,8 +43,7 @@ final class SessionRoundTest {
     private void assertNoViolation(List<String> cases) {
         assumeTrue(FaultyMachine.isPossible(), "it needs a C compiler");
         String line = "--home ../.. --seconds 1 --seed 1 --quick-start --recovery 20 --tick-time 2000 --allowance 2"
-                + " --sessions " + String.join(",", cases)
-                + (Boolean.getBoolean("sessions.previousRelease") ? " --previous-release --release 0.5.0" : "");
+                + " --sessions " + String.join(",", cases);
 
         int status = SoakMain.run(
                 List.of(line.split(" ", -1)),

@@ -2,7 +2,6 @@ package io.paddock.cluster.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.faults.sessions.Scene;
 import io.paddock.cluster.faults.sessions.SessionCase;
 import java.io.ByteArrayOutputStream;
@@ -32,8 +31,6 @@ final class SoakMainTest {
                 "--faults kill,fire",
                 "--waves 2 --skip-waves 2",
                 "--founders 4",
-                "--founders 1 --upgrade --release 0.1.0",
-                "--release 0.0.1",
                 "--stalls fire",
                 "--stalls volume:tired",
                 "--stalls volume:leader:follower",
@@ -58,22 +55,10 @@ final class SoakMainTest {
     @Test
     void theCommandThatRepeatsARoundHasAllOptionsThatMatter() {
         String line = "--seconds 1 --seed 9 --servers 5 --observers 1 --tls --linearizable --small-memory --upgrade"
-                + " --waves 2 --skip-waves 1 --release 0.5.0 --faults kill,one-way --quick-start";
+                + " --waves 2 --skip-waves 1 --faults kill,one-way --quick-start";
         SoakOptions options = SoakCommandLine.parse(List.of(line.split(" ", -1)));
 
         assertThat(options.commandFor(9, options.setup().orElseThrow())).isEqualTo("bin/soak " + line);
-    }
-
-    @Test
-    void anUpgradeBeginsWithThePreviousReleaseAndMeetsAllFaults() {
-        Release usual =
-                SoakCommandLine.parse(List.of("--upgrade", "--founders", "1")).release();
-        Release first =
-                SoakCommandLine.parse(List.of("--release", ReleasedBuild.FIRST)).release();
-
-        assertThat(usual.commit()).isEqualTo(ReleasedBuild.SIXTH);
-        assertThat(FaultKind.values()).allMatch(usual::survives);
-        assertThat(first.survives(FaultKind.WIPE)).isFalse();
     }
 
     @Test

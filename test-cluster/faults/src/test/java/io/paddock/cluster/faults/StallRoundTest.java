@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs {@code bin/soak --stalls}. A write may wait for 6 s: the promised 1.5 ticks, and as much again because other tests
- * share the machine. With {@code -Dstall.oldServers=3}, the servers run release 0.4.0, which fails this test.
+ * share the machine.
  */
 @Tag("timed")
 final class StallRoundTest {
@@ -39,8 +39,7 @@ final class StallRoundTest {
         assumeTrue(Namespaces.obstacle().isEmpty(), "stalls need root");
         String line = "--home ../.. --seconds 1 --servers 3 --quick-start --pace 200 --recovery 20 --tick-time 2000"
                 + " --pause-limit 6000 --seed " + Long.getLong("paddock.seed", 1) + " --waves " + STALLS.size()
-                + " --stalls " + String.join(",", STALLS) + " --release 0.4.0 --old-servers "
-                + Integer.getInteger("stall.oldServers", 0);
+                + " --stalls " + String.join(",", STALLS);
 
         int status = SoakMain.run(
                 List.of(line.split(" ", -1)),

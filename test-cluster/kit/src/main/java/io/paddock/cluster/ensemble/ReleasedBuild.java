@@ -25,23 +25,17 @@ import java.util.stream.Stream;
  */
 public record ReleasedBuild(String name, String classPath, List<String> jvmArguments) {
 
-    /** The first release with users' data: log format 1, peer protocol 1, store format 2. */
+    /** The commit of release 0.7.0, the only one with which this build's servers can run. */
+    public static final String PREVIOUS = "53952c10";
+
+    /** Release 0.1.0. */
     public static final String FIRST = "dacba5e";
 
-    /** Release 0.2.0: formats 2 and 3. */
-    public static final String SECOND = "7648624e";
-
-    /** Release 0.3.0: formats 4 and 5. */
+    /** Release 0.3.0. */
     public static final String THIRD = "f4f746e2";
 
-    /** Release 0.4.0: format 6. */
+    /** Release 0.4.0. */
     public static final String FOURTH = "01f79651";
-
-    /** Release 0.5.0: format 7. */
-    public static final String FIFTH = "e3c2d519";
-
-    /** Release 0.6.0: format 7. */
-    public static final String SIXTH = "6b249e77";
 
     private static final String ERROR_PRONE = "<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>";
 

@@ -198,10 +198,6 @@ public final class ServerProcess {
                         command(jvmArguments, List.of(settings.kind().mainClass())))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(files.log().toFile()));
-        if (release.map(ReleasedBuild::name).equals(Optional.of(ReleasedBuild.SIXTH))) {
-            // That release stops at its first write if the locale has a decimal comma.
-            builder.environment().put("LC_ALL", "C.UTF-8");
-        }
         builder.environment().putAll(variables);
         launch(builder::start);
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
-import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerJvm;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
@@ -20,7 +19,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
@@ -104,38 +102,6 @@ final class GroupsTest {
                     stop(ensemble, 8);
                     awaitOutage(ensemble, 5, 6, 7);
                 });
-    }
-
-    @Test
-    void editedFilesTakeEffectOnceTheUpgradeIsFinalized() throws Exception {
-        run(EnsembleSettings.of(ServerKind.PADDOCK, 3).embedded(), ensemble -> {
-            Optional<ReleasedBuild> earlier = Optional.of(ReleasedBuild.of(ReleasedBuild.THIRD));
-            ensemble.servers().forEach(server -> server.install(earlier));
-            start(ensemble, 1, 2, 3);
-            create(ensemble.server(1), "/old");
-            for (ServerProcess server : ensemble.servers()) {
-                server.stop();
-                server.install(Optional.empty());
-                Files.writeString(server.config(), "group.1=1:2:3\nweight.1=10\n", StandardOpenOption.APPEND);
-                start(ensemble, server.id());
-            }
-            soon().await(
-                            "the leader names the obstacle",
-                            () -> ensemble.servers().stream()
-                                    .anyMatch(
-                                            server -> read(server.log()).contains("groups and weights need format 6")));
-            assertThat(shell(ensemble.server(1), "config"))
-                    .contains("server.1=")
-                    .doesNotContain("weight");
-
-            shell(ensemble.server(1), "upgrade", "finalize");
-
-            awaitOutput(ensemble.server(1), "weight.1=10", "config");
-            awaitOutput(ensemble.server(1), "can lose server 2 or 3, but not server 1.", "health", "-p");
-            stop(ensemble, 2, 3);
-            ensemble.server(1).awaitRole("leader", soon());
-            create(ensemble.server(1), "/old/alone");
-        });
     }
 
     @Test

@@ -7,9 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
-import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
-import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.tls.Certificates;
@@ -76,38 +74,6 @@ final class ZooKeeper310Test {
                 assertThat(lines(site.connectString())).isEqualTo(lines);
             }
         });
-    }
-
-    @Test
-    void aSecurePortIsPublishedOnlyWhenNoEarlierReleaseHasToReadIt() throws Exception {
-        Certificates certificates = new Certificates(folder);
-        EnsembleSettings settings = withTls(EnsembleSettings.of(ServerKind.PADDOCK, 3), certificates)
-                .withConfig("paddock.finalizeUpgrades", "true");
-        try (LocalEnsemble ensemble =
-                LocalEnsemble.start(settings, Optional.of(ReleasedBuild.of(ReleasedBuild.THIRD)))) {
-            int port = FreePorts.next();
-            String suffix = ";;127.0.0.1:" + port;
-            List<String> lines = new ArrayList<>(ensemble.servers().stream()
-                    .map(server -> ensemble.line(server.id(), "participant").replaceFirst(";.*", ""))
-                    .toList());
-            for (ServerProcess server : ensemble.servers()) {
-                awaitLines(ensemble.connectString(), lines);
-                assertThat(reconfigure(ensemble.server(1).connectString(), lines.get(0) + suffix))
-                        .isEqualTo("BADARGUMENTS");
-                server.stop();
-                extendLine(server, 1, suffix);
-                server.install(Optional.empty());
-                server.start();
-                ensemble.awaitServing();
-                assertThat(srvr(certificates, port)).contains("-paddock-");
-            }
-
-            lines.set(0, lines.get(0) + suffix);
-            awaitLines(ensemble.connectString(), lines);
-            for (ServerProcess server : ensemble.servers()) {
-                assertThat(server.log()).content().doesNotContain("does not contain a valid configuration");
-            }
-        }
     }
 
     private static EnsembleSettings withTls(EnsembleSettings settings, Certificates certificates) throws Exception {

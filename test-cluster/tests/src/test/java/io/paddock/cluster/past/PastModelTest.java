@@ -81,14 +81,10 @@ final class PastModelTest {
 
     private void run() throws Exception {
         for (ServerProcess server : ensemble.servers()) {
-            server.install(Optional.of(ReleasedBuild.of(ReleasedBuild.THIRD)));
+            server.install(Optional.of(ReleasedBuild.of(ReleasedBuild.PREVIOUS)));
             server.start();
         }
         ensemble.awaitServing();
-        Deadline deadline = soon();
-        while (!"5".equals(leader().words().monitor().get("zk_format")) && !deadline.hasPassed()) {
-            Deadline.pause();
-        }
         write();
         // The leader gets the new release when it loses its data, which saves a start and an election.
         ServerProcess wiped = leader();

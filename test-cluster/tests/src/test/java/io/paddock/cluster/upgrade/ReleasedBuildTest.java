@@ -9,9 +9,10 @@ import org.junit.jupiter.api.Test;
 final class ReleasedBuildTest {
 
     @Test
-    void theFirstReleaseHasItsServerAndItsLibraries() throws Exception {
-        ReleasedBuild first = ReleasedBuild.of(ReleasedBuild.FIRST);
+    void thePreviousReleaseHasItsServerAndItsLibraries() throws Exception {
+        ReleasedBuild previous = ReleasedBuild.of(ReleasedBuild.PREVIOUS);
 
-        assertThat(first.classPath()).contains("/releases/dacba5e/", "paddock-server-", "ratis-server-", "rocksdbjni-");
+        assertThat(previous.classPath())
+                .contains("/releases/" + ReleasedBuild.PREVIOUS + "/", "paddock-server-", "rocksdbjni-");
     }
 }

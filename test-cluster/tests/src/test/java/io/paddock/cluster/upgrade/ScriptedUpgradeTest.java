@@ -21,11 +21,8 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Upgrades, downgrades and restarts a server with the scripts of both releases. They run as a user that cannot write to
@@ -83,31 +80,14 @@ final class ScriptedUpgradeTest {
         }
     }
 
-    /** Its scripts know only the former main class. */
     @Test
-    void aLinkLeadsUpAndBackToTheFifthRelease() throws Exception {
-        switchTheLink(start(ReleasedBuild.FIFTH));
-    }
-
-    @Test
-    void theManualsStepsAndTheDebianPackageLeadUpAndBackToThePreviousRelease() throws Exception {
-        followTheManualAndInstallThePackage(start(ReleasedBuild.SIXTH));
-    }
-
-    @Tag("release")
-    @ParameterizedTest
-    @ValueSource(strings = {ReleasedBuild.FIFTH, ReleasedBuild.SIXTH})
-    void allWaysLeadUpAndBackInOneSequence(String commit) throws Exception {
-        Path earlier = start(commit);
-        switchTheLink(earlier);
-        followTheManualAndInstallThePackage(earlier);
-    }
-
-    private Path start(String commit) throws Exception {
-        Path earlier = assemble(commit);
+    void aLinkTheManualsStepsAndTheDebianPackageLeadUpAndBackToThePreviousRelease() throws Exception {
+        Path earlier = assemble(ReleasedBuild.PREVIOUS);
         succeed(script(link(earlier), "zkServer.sh", "start"));
         assertServing(earlier);
-        return earlier;
+
+        switchTheLink(earlier);
+        followTheManualAndInstallThePackage(earlier);
     }
 
     private void switchTheLink(Path earlier) throws Exception {
@@ -269,12 +249,10 @@ final class ScriptedUpgradeTest {
         return command;
     }
 
-    /** The servers of 0.6.0 stop in a locale with a decimal comma. */
     private List<String> environment() {
         return new ArrayList<>(List.of(
                 "env",
                 "--chdir=" + directory,
-                "LC_ALL=C.UTF-8",
                 "JAVA_HOME=" + System.getProperty("java.home"),
                 "PADDOCK_HEAP=128m",
                 "PADDOCK_TRAINING_DELAY=never",

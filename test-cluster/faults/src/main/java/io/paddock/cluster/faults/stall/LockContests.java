@@ -1,6 +1,5 @@
 package io.paddock.cluster.faults.stall;
 
-import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.locks.Contender;
 import io.paddock.cluster.faults.locks.CuratorLocks;
 import io.paddock.cluster.faults.locks.HolderChange;
@@ -14,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
@@ -157,12 +155,9 @@ final class LockContests implements AutoCloseable {
             HolderChange.find(contest.library().name(), contest.journal(), contest.holder(), contest.waiter(), endNanos)
                     .ifPresent(changes::add);
         }
-        // A server of an earlier release keeps the ensemble in a format without leases.
-        if (ensemble.servers().stream().map(ServerProcess::release).allMatch(Optional::isEmpty)) {
-            changes.stream()
-                    .filter(HolderChange::isViolation)
-                    .forEach(change -> violations.add("locks: " + change.overlapText()));
-        }
+        changes.stream()
+                .filter(HolderChange::isViolation)
+                .forEach(change -> violations.add("locks: " + change.overlapText()));
         return new LockResult(changes, soundDisconnections);
     }
 
