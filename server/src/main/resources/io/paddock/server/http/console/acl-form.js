@@ -1,5 +1,5 @@
 import {PERMISSIONS} from './acl.js';
-import {user, write} from './api.js';
+import {dryRun, user} from './api.js';
 import {notify, openDialog} from './dialog.js';
 import {button, element, fill} from './dom.js';
 import {Failure} from './failure.js';
@@ -38,10 +38,15 @@ export function openAclForm({path, acl, version, granted}, saved) {
   };
   acl.forEach(add);
   list.addEventListener('input', changed);
+  const ending = new AbortController();
+  const entries = () => [...rows.values()].map(read => read());
+  const initial = JSON.stringify(entries());
+  /** The entries that the shown warning is about. The user can change the form while the server checks them. */
+  let warned;
   openDialog({
     title: `Access to ${path}`,
     content: [
-      ownerWarning(path, 'If the source sets this ACL, its next apply overwrites your change.').place,
+      ownerWarning(path, 'If the source sets this ACL, its next apply overwrites your change.', ending.signal).place,
       list,
       element('div.bar', {},
         button('Add an entry', () => add({scheme: 'digest', id: '', permissions: 'r'})),
@@ -50,26 +55,32 @@ export function openAclForm({path, acl, version, granted}, saved) {
     ],
     action: 'Save',
     style: 'wide',
-    async submit(form) {
+    hasDraft: () => JSON.stringify(entries()) !== initial,
+    ending,
+    done: saved,
+    async submit(form, attempt) {
       if (rows.size === 0) {
         throw new Failure('An ACL needs at least one entry.');
       }
-      const json = {acl: [...rows.values()].map(read => read()), version};
-      const put = query => write('PUT', `acls${encoded(path)}${query}`, {json}).catch(failure => {
-        throw failure.status === 412 ? new Failure('Another client has changed this ACL meanwhile. Cancel, and begin again.') : failure;
-      });
-      const after = await put('?dryRun=true');
+      const address = `acls${encoded(path)}`;
+      const json = {acl: entries(), version};
+      const isMeant = form.elements.isMeant?.checked && warned === JSON.stringify(json);
+      const after = await dryRun('PUT', address, {json, signal: attempt.signal}).catch(explainConflict);
       const lost = Object.keys(PERMISSIONS).filter(letter => granted.includes(letter) && !after.granted.includes(letter));
-      if (lost.length > 0 && !form.elements.isMeant?.checked) {
+      if (lost.length > 0 && !isMeant) {
+        warned = JSON.stringify(json);
         fill(warning, lockout(lost, after.acl));
         return false;
       }
-      await put('');
+      await attempt.write('PUT', address, {json}).catch(explainConflict);
       notify(`Saved the ACL of ${path}`);
-      saved();
       return true;
     },
   });
+}
+
+function explainConflict(failure) {
+  throw failure.status === 412 ? new Failure('Another client has changed this ACL meanwhile. Cancel, and begin again.') : failure;
 }
 
 function lockout(lost, acl) {

@@ -12,12 +12,16 @@ const UNAVAILABLE = [429, 502, 503, 504];
 /** Kept in memory only, so it is gone when the page is closed or loaded again. */
 let credentials = GUEST;
 let granted = {};
+/** Ends the reads of a user, so that none is repeated for the next user, or shown to that one. */
+let loginEnding = new AbortController();
 
 /** Sends "change" when the user logs in or out. */
 export const login = new EventTarget();
 
 /** Sets the user of all later requests. Without arguments, the user logs out. */
 export function logIn(user, password, rights = {}) {
+  loginEnding.abort();
+  loginEnding = new AbortController();
   granted = rights;
   credentials = user ? `${user}:${password}` : GUEST;
   login.dispatchEvent(new Event('change'));
@@ -105,15 +109,16 @@ export function readOnce(path, {signal = undefined} = {}) {
 
 /** Returns the `name` and the `data` of a file, however long that takes. */
 export function download(path) {
-  return send('GET', path, {isFile: true});
+  return send('GET', path, {isFile: true, signal: loginEnding.signal});
 }
 
 /**
- * Reads from the server. While it cannot be reached, tries again until `signal` ends that.
+ * Reads from the server. While it cannot be reached, tries again until `signal` or the end of the login ends that.
  *
  * @param path what follows /v1/
  */
-export async function read(path, {signal = undefined} = {}) {
+export async function read(path, {signal: own = undefined} = {}) {
+  const signal = AbortSignal.any([own, loginEnding.signal].filter(each => each));
   const report = watchRequest();
   try {
     for (let pause = PAUSE_MS_MIN; ; pause = Math.min(2 * pause, PAUSE_MS_MAX)) {
@@ -135,11 +140,16 @@ export async function read(path, {signal = undefined} = {}) {
 function sleep(ms, signal) {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(resolve, ms);
-    signal?.addEventListener('abort', () => {
+    signal.addEventListener('abort', () => {
       clearTimeout(timer);
       reject(signal.reason);
     });
   });
+}
+
+/** Asks what a write would do, and changes nothing. */
+export function dryRun(method, path, options) {
+  return send(method, `${path}?dryRun=true`, options);
 }
 
 /** Changes something. Never tries again by itself, because a write without a reply may have been executed. */

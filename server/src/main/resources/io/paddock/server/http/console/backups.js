@@ -1,4 +1,4 @@
-import {download, login, read, rights, user, write} from './api.js';
+import {download, read, rights, user, write} from './api.js';
 import {size} from './bytes.js';
 import {notify} from './dialog.js';
 import {button, element, fill, saveFile, titles} from './dom.js';
@@ -51,7 +51,6 @@ export function backupsSection(signal) {
   const load = async () => show(await read('backups', {signal}));
   const showFailure = failure => fill(place, element('p.error', {role: 'alert'}, messageOf(failure)));
   poll(load, POLL_MS, signal, showFailure);
-  login.addEventListener('change', () => load().catch(showFailure), {signal});
   return place;
 }
 

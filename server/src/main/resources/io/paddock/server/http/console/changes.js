@@ -1,4 +1,4 @@
-import {read, write, znode} from './api.js';
+import {read, znode} from './api.js';
 import {CodeField} from './code.js';
 import {field, notify, openDialog, report} from './dialog.js';
 import {element, fill} from './dom.js';
@@ -36,10 +36,11 @@ export async function openCreation(parent, done) {
   ttl.hidden = true;
   const kinds = Object.fromEntries(Object.entries(KINDS).map(([kind, {text}]) => [kind, text]));
   const kind = element('select', {name: 'kind', onchange: () => { ttl.hidden = kind.value !== 'ttl'; }}, ...options(kinds));
+  const ending = new AbortController();
   openDialog({
     title: `Create a znode in ${parent}`,
     content: [
-      ownerWarning(parent, 'Its next apply with --prune can delete a znode that the source lacks.').place,
+      ownerWarning(parent, 'Its next apply with --prune can delete a znode that the source lacks.', ending.signal).place,
       field('Name', path, 'Slashes create the parents too.'),
       element('div.field', {}, element('span', {}, 'Data'), data.place),
       field('Kind', kind),
@@ -48,19 +49,21 @@ export async function openCreation(parent, done) {
     ],
     action: 'Create',
     hasDraft: () => data.value !== '',
-    async submit(form) {
+    ending,
+    done,
+    async submit(form, attempt) {
       const {ttl: life, acl} = form.elements;
       const name = path.value.replace(/^\/+/, '');
       if (name === '' && kind.value !== 'sequential') {
         throw new Failure('Enter a name.');
       }
       const parameters = {parents: true, ...KINDS[kind.value].parameters};
-      const created = await write('POST', znode(childOf(parent, name), kind.value === 'ttl' ? {...parameters, ttl: life.value} : parameters), {
+      const created = await attempt.write('POST', znode(childOf(parent, name), kind.value === 'ttl' ? {...parameters, ttl: life.value} : parameters), {
         body: new TextEncoder().encode(data.value),
         headers: {'Paddock-Acl': acl.value},
       });
       notify(`Created ${created.path}`);
-      done(created.path);
+      return created.path;
     },
   });
   data.shown({hasFocus: false});
@@ -77,15 +80,16 @@ export function openCopy({path, stat}, done) {
       element('p.hint', {}, 'The copy has the same data, ACLs, kinds and sequence numbers. Ephemeral znodes are left out.'),
     ],
     action: 'Copy',
-    async submit(form) {
+    done,
+    async submit(form, attempt) {
       const to = form.elements.to.value;
       if (!to.startsWith('/')) {
         throw new Failure('Enter a path that begins with a slash.');
       }
       const query = new URLSearchParams({from: path, recursive: form.elements.recursive?.checked ?? false});
-      const {copied, ephemerals, warnings} = await write('POST', `copies${encoded(to)}?${query}`, {isSlow: true});
+      const {copied, ephemerals, warnings} = await attempt.write('POST', `copies${encoded(to)}?${query}`, {isSlow: true});
       report(`Copied ${copied} ${copied === 1 ? 'znode' : 'znodes'}${ephemerals > 0 ? `, without ${ephemerals} ephemeral` : ''}`, warnings);
-      done(to);
+      return to;
     },
   });
 }
@@ -94,10 +98,11 @@ export function openCopy({path, stat}, done) {
 export function openDeletion({path, stat}, done) {
   const hasChildren = stat.numChildren > 0;
   const extent = element('span', {}, `It has ${stat.numChildren.toLocaleString()} ${stat.numChildren === 1 ? 'child' : 'children'}.`);
+  const ending = new AbortController();
   const {send, message} = openDialog({
     title: `Delete ${path}`,
     content: [
-      ownerWarning(path, 'If the source has this znode, its next apply creates it again.').place,
+      ownerWarning(path, 'If the source has this znode, its next apply creates it again.', ending.signal).place,
       hasChildren
         ? element('p', {}, extent, ' Everything below it is deleted too. Only an operator can undo that, while the server keeps its past.')
         : element('p', {}, 'Only an operator can undo this, while the server keeps its past.'),
@@ -105,20 +110,21 @@ export function openDeletion({path, stat}, done) {
     ],
     action: 'Delete',
     style: 'danger',
-    async submit(form) {
+    ending,
+    done,
+    async submit(form, attempt) {
       if (hasChildren && form.elements.confirmation.value !== nameOf(path)) {
         throw new Failure('The name does not match the znode.');
       }
       await (hasChildren
-        ? write('DELETE', znode(path, {recursive: true}))
-        : write('DELETE', znode(path), {headers: {'If-Match': `"${stat.version}"`}}));
+        ? attempt.write('DELETE', znode(path, {recursive: true}))
+        : attempt.write('DELETE', znode(path), {headers: {'If-Match': `"${stat.version}"`}}));
       notify(`Deleted ${path}`);
-      done();
     },
   });
   if (hasChildren) {
     // A search for a slash finds no name, but counts the descendants.
-    read(`search${encoded(path)}?name=/`).then(({visited, next}) => {
+    read(`search${encoded(path)}?name=/`, {signal: ending.signal}).then(({visited, next}) => {
       fill(extent, `It has ${next === null ? '' : 'at least '}${visited.toLocaleString()} ${visited === 1 ? 'descendant' : 'descendants'}.`);
       if (visited >= DELETED_MAX) {
         send.disabled = true;

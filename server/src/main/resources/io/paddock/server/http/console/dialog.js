@@ -1,5 +1,16 @@
+import {login, write} from './api.js';
 import {button, element, fill} from './dom.js';
 import {messageOf} from './failure.js';
+
+const SENT = 'The change has been sent, and cannot be cancelled any more.';
+
+/**
+ * What one press of a dialog's button has begun. It ends when the user goes back, or leaves the dialog, the view or the login.
+ *
+ * @typedef {object} Attempt
+ * @property {AbortSignal} signal ends the reads that precede the write
+ * @property {typeof write} write sends the change, unless the attempt has ended. Dialogs write in no other way.
+ */
 
 /**
  * Opens a dialog with a form, which Esc closes.
@@ -7,41 +18,95 @@ import {messageOf} from './failure.js';
  * @param title the heading
  * @param content elements and texts
  * @param action the text of the button that submits the form
- * @param submit runs then, if there is something to do. The dialog closes afterwards, but stays open with the message if this fails, or if it
- *     returns false.
- * @param hasDraft returns whether the user has typed a text, which Esc discards only after a question
+ * @param submit runs then with the form and an {@link Attempt}, if there is something to do. The dialog closes afterwards, but stays open
+ *     with the message if this fails, or if it returns false.
+ * @param done gets the result of `submit`, unless the user has left the dialog meanwhile
+ * @param back the `text` of a button that returns from a review, and the function `go` that does so
+ * @param hasDraft returns whether the user has typed a text, which is discarded only after a question
+ * @param ending is aborted when the dialog closes
  * @param style "wide" for much text, "danger" for what cannot be undone
  */
-export function openDialog({title, content, action = '', submit = undefined, hasDraft = () => false, style = ''}) {
+export function openDialog({
+  title, content, action = '', submit = undefined, done = undefined, back = undefined, hasDraft = () => false,
+  ending = new AbortController(), style = '',
+}) {
   const message = element('p.error', {role: 'alert'});
+  const progress = element('p.hint', {role: 'status', hidden: true}, SENT);
   const send = element('button.primary', {type: 'submit'}, action);
+  const cancel = button('Cancel', leave);
+  const backButton = button(back?.text, () => {
+    endAttempt();
+    back.go();
+  }, {hidden: true});
   const form = element('form', {onsubmit},
     element('h2', {}, title),
     element('div.content', {}, ...[content].flat()),
     message,
-    element('footer', {}, submit && button('Cancel', () => dialog.close()), send));
-  const dialog = element('dialog', {onclose: () => dialog.remove(), oncancel, onkeydown}, form);
+    progress,
+    element('footer', {}, submit && cancel, back && backButton, send));
+  const dialog = element('dialog', {onclose: close, oncancel, onkeydown}, form);
   dialog.className = style;
+  let running;
+  let isSent = false;
 
   /** The `cancel` of a file picker arrives here too. */
   function oncancel(event) {
     if (event.target === dialog) {
-      dismiss(event);
+      event.preventDefault();
+      leave();
     }
   }
 
   /** Browsers do not let a page prevent a second `cancel` in a row, so the key itself is handled too. */
   function onkeydown(event) {
     if (event.key === 'Escape' && !event.isComposing) {
-      dismiss(event);
+      event.preventDefault();
+      leave();
     }
   }
 
-  function dismiss(event) {
-    event.preventDefault();
-    if (!hasDraft() || confirm('Discard your changes?')) {
-      dialog.close();
+  /** The attempt ends before the question, so it also ends if the user keeps the draft. */
+  function leave() {
+    endAttempt();
+    if (!dialog.isConnected || !hasDraft() || confirm(isSent ? `${SENT} If it fails, your text is lost. Close anyway?` : 'Discard your changes?')) {
+      close();
+      if (isSent) {
+        notify(`${SENT} Its result will appear here.`);
+      }
     }
+  }
+
+  function close() {
+    ending.abort();
+    dialog.close();
+    dialog.remove();
+  }
+
+  /** A write that was sent runs to its end, because only its reply tells what has happened. */
+  function endAttempt() {
+    if (running && !isSent) {
+      running.abort();
+      running = undefined;
+      send.disabled = false;
+    }
+  }
+
+  function showSent(isNowSent) {
+    isSent = backButton.disabled = isNowSent;
+    progress.hidden = !isSent;
+    cancel.textContent = isSent ? 'Close' : 'Cancel';
+  }
+
+  /** @returns {Attempt} */
+  function attemptOf(signal) {
+    return {
+      signal,
+      write(method, path, options) {
+        signal.throwIfAborted();
+        showSent(true);
+        return write(method, path, options).finally(() => showSent(false));
+      },
+    };
   }
 
   async function onsubmit(event) {
@@ -51,29 +116,45 @@ export function openDialog({title, content, action = '', submit = undefined, has
     }
     send.disabled = true;
     fill(message);
+    const own = running = new AbortController();
+    const signal = AbortSignal.any([own.signal, ending.signal]);
     try {
-      if (await submit?.(form) !== false) {
-        dialog.close();
+      const result = await submit?.(form, attemptOf(signal));
+      if (result !== false && !signal.aborted) {
+        close();
+        done?.(result);
       }
     } catch (failure) {
-      if (dialog.open) {
+      if (!signal.aborted) {
         fill(message, messageOf(failure));
-      } else if (failure.name !== 'AbortError') {
+      } else if (!own.signal.aborted && failure.name !== 'AbortError') {
         report(title, [messageOf(failure)]);
       }
     } finally {
-      send.disabled = false;
+      if (running === own) {
+        endAttempt();
+      }
     }
   }
 
+  login.addEventListener('change', leave, {signal: ending.signal});
+  if (submit) {
+    addEventListener('hashchange', leave, {signal: ending.signal});
+    addEventListener('beforeunload', event => (isSent || hasDraft()) && event.preventDefault(), {signal: ending.signal});
+  }
   document.body.append(dialog);
   dialog.showModal();
-  return {dialog, form, send, message};
+  return {form, send, back: backButton, message};
 }
 
 /** Returns a labelled field of a form. */
 export function field(label, input, hint) {
   return element('label.field', {}, element('span', {}, label), input, hint && element('small', {}, hint));
+}
+
+/** Returns a box that the user must tick before the form can be submitted, so that a second press of a key skips no warning. */
+export function consent(text) {
+  return element('label.check', {}, element('input', {type: 'checkbox', name: 'consent', required: true}), text);
 }
 
 let hiding;

@@ -1,7 +1,7 @@
-import {read, write, znode} from './api.js';
+import {read, znode} from './api.js';
 import {bytesOf, fromHexDigits, hexDigits} from './bytes.js';
 import {CodeField} from './code.js';
-import {notify, openDialog} from './dialog.js';
+import {consent, notify, openDialog} from './dialog.js';
 import {dataChanges} from './diff.js';
 import {element, fill} from './dom.js';
 import {Failure} from './failure.js';
@@ -38,7 +38,8 @@ function codecOf(loaded, draft) {
 export async function openEditor(loaded, saved, draft = loaded) {
   const codec = codecOf(loaded, draft);
   let base = loaded;
-  let isReviewing = false;
+  /** The data that the review shows, and the znode that it compares them with. Save sends nothing else. */
+  let reviewed;
   const text = await CodeField.create(codec.decode(draft), () => loaded.path, codec.isText);
   const nullBox = element('input', {type: 'checkbox', name: 'isNull', checked: draft.data === null});
   const nullChoice = element('label.check', {hidden: text.value !== ''}, nullBox, 'No data (null) instead of empty data');
@@ -47,76 +48,77 @@ export async function openEditor(loaded, saved, draft = loaded) {
   const fields = element('div.content', {}, text.place, nullChoice);
   text.editor.on('changes', () => { nullChoice.hidden = text.value !== ''; });
   const review = element('div.review', {hidden: true});
-  const back = element('button', {type: 'button', hidden: true, onclick: () => edit()}, 'Back to the text');
-  const owner = ownerWarning(loaded.path, 'If the source has this znode, its next apply overwrites your change.');
-  const {send, message} = openDialog({
+  const ending = new AbortController();
+  const owner = ownerWarning(loaded.path, 'If the source has this znode, its next apply overwrites your change.', ending.signal);
+  const {send, back, message} = openDialog({
     title: `Edit ${loaded.path}`,
     content: [owner.place, fields, review],
     action: 'Review changes',
-    submit: () => (isReviewing ? save() : show()),
+    submit: (form, attempt) => (reviewed ? save(reviewed, attempt) : show(attempt.signal)),
+    done: saved,
+    back: {text: 'Back to the text', go: edit},
     hasDraft: () => !isUnchanged(),
+    ending,
     style: 'wide',
   });
-  send.before(back);
   text.shown({hasFocus: true});
 
-  function turn(toReview) {
-    isReviewing = toReview;
-    fields.hidden = toReview;
-    review.hidden = !toReview;
-    back.hidden = !toReview;
-    send.textContent = toReview ? 'Save' : 'Review changes';
+  function turn(next) {
+    reviewed = next;
+    fields.hidden = Boolean(reviewed);
+    review.hidden = back.hidden = !reviewed;
+    send.textContent = reviewed ? 'Save' : 'Review changes';
   }
 
   function edit() {
     fill(message);
-    turn(false);
+    fill(review);
+    turn(undefined);
     text.shown({hasFocus: true});
   }
 
-  async function show(remark) {
-    codec.encode(text.value);
+  async function show(signal) {
+    await owner.checked;
+    const mistake = await text.check();
+    signal.throwIfAborted();
+    const body = codec.encode(text.value);
     if (isUnchanged()) {
       throw new Failure('You have not changed anything.');
     }
-    const [mistake] = await Promise.all([text.check(), owner.checked]);
     fill(review,
-      remark && element('p.warning', {}, remark),
+      base !== loaded && element('div.warning', {role: 'alert'},
+        element('p', {}, 'Nothing was saved, because another client has changed this znode meanwhile. These are your changes to its current data.'),
+        consent('Replace the other client’s change')),
       mistake && element('p.warning', {}, mistake),
       dataChanges({data: base.data && codec.decode(base)}, {data: isNull() ? null : text.value}));
-    turn(true);
+    turn({body, parameters: isNull() ? {nullData: true} : {}, stat: base.stat});
     review.querySelector('.diff')?.focus();
     return false;
   }
 
-  async function save() {
-    const now = await read(znode(loaded.path, {encoding: 'none'}));
-    if (now.stat.mzxid !== base.stat.mzxid || now.stat.czxid !== base.stat.czxid) {
-      return refuse();
+  async function save({body, parameters, stat}, {signal, write}) {
+    const now = await read(znode(loaded.path, {encoding: 'none'}), {signal});
+    if (now.stat.mzxid !== stat.mzxid || now.stat.czxid !== stat.czxid) {
+      return refuse(signal);
     }
     try {
-      await write('PUT', znode(loaded.path, isNull() ? {nullData: true} : {}), {
-        body: codec.encode(text.value),
-        headers: {'If-Match': `"${base.stat.version}"`},
-      });
+      await write('PUT', znode(loaded.path, parameters), {body, headers: {'If-Match': `"${stat.version}"`}});
     } catch (failure) {
-      if (failure.status !== 412) {
+      if (failure.status !== 412 || signal.aborted) {
         throw failure;
       }
-      return refuse();
+      return refuse(signal);
     }
     notify(`Saved ${loaded.path}`);
-    saved();
     return true;
   }
 
   /** Another client has changed the znode. The user decides again, now with the difference to the new data. */
-  async function refuse() {
-    base = await read(znode(loaded.path));
+  async function refuse(signal) {
+    base = await read(znode(loaded.path), {signal});
     if (isUnchanged()) {
       throw new Failure('The znode has this data already.');
     }
-    return show('Nothing was saved, because another client has changed this znode meanwhile.'
-      + ' These are your changes to its current data. Save replaces it.');
+    return show(signal);
   }
 }

@@ -16,9 +16,9 @@ export function openExport(path) {
       element('p.hint', {}, 'The file shows one moment, without ephemerals. Import here, and the shell’s apply, read it.'),
     ],
     action: 'Download',
-    async submit(form) {
+    async submit(form, {signal}) {
       const {format, acls} = form.elements;
-      const subtree = await readSubtree(path);
+      const subtree = await readSubtree(path, signal);
       if (subtree.znodes.length === 0) {
         throw new Failure(`${path} does not exist any more.`);
       }

@@ -1,5 +1,5 @@
 import {aclText, OPEN} from './acl.js';
-import {write} from './api.js';
+import {dryRun} from './api.js';
 import {bytesOf, size} from './bytes.js';
 import {CodeField} from './code.js';
 import {field, openDialog, report, warningList} from './dialog.js';
@@ -31,18 +31,18 @@ export async function openImport(path, done) {
     text.place,
     element('label.check', {}, prunes, 'Delete the znodes that the file lacks'));
   const review = element('div.review');
-  const back = button('Back', () => show(undefined));
   let plan;
   let loaded;
 
-  const {send, message} = openDialog({
+  const {send, back, message} = openDialog({
     title: 'Import',
     content: [source, review],
-    submit: () => (plan ? applyPlan(plan).then(done) : prepare()),
+    submit: (form, attempt) => (plan ? applyPlan(plan, attempt) : prepare(attempt.signal)),
+    done,
+    back: {text: 'Back', go: () => show(undefined)},
     hasDraft: () => text.value !== (loaded?.text ?? ''),
     style: 'wide',
   });
-  send.before(back);
   show(undefined);
 
   async function load(chosen) {
@@ -67,13 +67,14 @@ export async function openImport(path, done) {
     plan ? fill(review, ...describePlan(plan, message)) : text.shown({hasFocus: true});
   }
 
-  async function prepare() {
+  async function prepare(signal) {
     if (root.value !== '/' && !root.value.split('/').slice(1).every(isName)) {
       throw new Failure(`${root.value} is not the path of a znode.`);
     }
     const next = await znodesIn(text.value, root.value, loaded?.text === text.value ? loaded.name : '')
-      .then(wanted => checkedPlan(wanted, prunes.checked))
+      .then(wanted => checkedPlan(wanted, prunes.checked, signal))
       .catch(failure => Promise.reject(new Failure(`${messageOf(failure)} ${USE_THE_SHELL}`)));
+    signal.throwIfAborted();
     if (next.changes.length === 0) {
       throw new Failure([`Nothing to do: ${next.root} matches the file already.`, ...next.warnings].join(' '));
     }
@@ -83,9 +84,9 @@ export async function openImport(path, done) {
 }
 
 /** Executes a plan that the user has seen, and returns its root. */
-export async function applyPlan(plan) {
-  await checkExisting(plan);
-  const {warnings} = await sendChanges([...plan.parents, ...plan.changes], {dryRun: false});
+export async function applyPlan(plan, attempt) {
+  await checkExisting(plan, attempt.signal);
+  const {warnings} = await sendChanges([...plan.parents, ...plan.changes], attempt.write);
   report(`Applied ${counted(plan.changes.length, 'change')} to ${plan.root}`, warnings);
   return plan.root;
 }
@@ -111,30 +112,30 @@ async function textIn(file) {
   }
 }
 
-async function checkedPlan(wanted, prunes) {
+async function checkedPlan(wanted, prunes, signal) {
   const root = wanted[0].path;
-  const subtree = await readSubtree(root);
-  const plan = await tried(root, planOf(wanted, subtree, prunes), subtree);
+  const subtree = await readSubtree(root, signal);
+  const plan = await tried(root, planOf(wanted, subtree, prunes), subtree, signal);
   checkOwners(plan.changes, subtree);
   return {...plan, warnings: [...plan.warnings, ...ownerWarnings(root, plan.changes, subtree)]};
 }
 
 /** Returns a plan that the server has accepted in a dry run. */
-export async function tried(root, plan, subtree) {
+export async function tried(root, plan, subtree, signal) {
   const parents = subtree.missingParents.map(path => ({action: 'create', path}));
   const all = [...parents, ...plan.changes];
   if (all.length > STEPS_MAX) {
     throw new Failure(`${counted(all.length, 'change')} are too many for one transaction.`);
   }
-  const {warnings = [], unchanged = []} = all.length > 0 ? await sendChanges(all, {dryRun: true}) : {};
+  const {warnings = [], unchanged = []} = all.length > 0 ? await sendChanges(all, dryRun, signal) : {};
   const changes = plan.changes.filter((change, index) => !unchanged.includes(parents.length + index));
   return {root, clusterId: subtree.clusterId, parents, changes, warnings: [...plan.warnings, ...lateAclWarnings(changes), ...warnings]};
 }
 
 /** A write can only require a version, which shows neither a new ACL nor that the znode was created again. */
-async function checkExisting({root, changes}) {
+async function checkExisting({root, changes}, signal) {
   const existing = changes.filter(({before}) => before);
-  const znodes = existing.length > 0 ? (await readSubtree(root)).znodes : [];
+  const znodes = existing.length > 0 ? (await readSubtree(root, signal)).znodes : [];
   const stats = Object.fromEntries(znodes.map(({path, stat}) => [path, stat]));
   const changed = existing.find(({action, path, before}) =>
     (action === 'delete' ? ['mzxid', 'aversion', 'cversion'] : ['czxid']).some(name => stats[path]?.[name] !== before.stat[name]));
@@ -143,11 +144,13 @@ async function checkExisting({root, changes}) {
   }
 }
 
-function sendChanges(changes, {dryRun}) {
-  return write('POST', `imports?dryRun=${dryRun}`, {json: {steps: changes.map(stepOf)}, isSlow: true}).catch(failure => {
-    const isOvertaken = !dryRun && [404, 409, 412].includes(failure.status);
+/** @param request `dryRun`, or the `write` of an attempt */
+function sendChanges(changes, request, signal = undefined) {
+  const isDryRun = request === dryRun;
+  return request('POST', 'imports', {json: {steps: changes.map(stepOf)}, isSlow: true, signal}).catch(failure => {
+    const isOvertaken = !isDryRun && [404, 409, 412].includes(failure.status);
     const cause = isOvertaken ? OVERTAKEN : messageOf(failure);
-    const outcome = dryRun ? 'The plan cannot be applied' : 'Nothing was changed';
+    const outcome = isDryRun ? 'The plan cannot be applied' : 'Nothing was changed';
     throw new Failure(failure.step === undefined ? cause : `${outcome}, because of ${changes[failure.step].path}. ${cause}`);
   });
 }

@@ -1,4 +1,4 @@
-import {login, read, rights, write} from './api.js';
+import {read, rights, write} from './api.js';
 import {namesOf} from './clients.js';
 import {field, notify, openDialog} from './dialog.js';
 import {button, element, fill, titles} from './dom.js';
@@ -33,10 +33,10 @@ export function openLimit(client = {}) {
       field('Expires', expiry),
     ],
     action: 'Limit',
-    async submit() {
+    async submit(form, attempt) {
       const json = {client: name.value.trim(), rate: rate.disabled ? 0 : Number(rate.value), seconds: Number(expiry.value) || undefined};
-      await write('PUT', 'limits', {json});
-      announce(`${rate.disabled ? 'Blocked' : 'Slowed'} ${json.client}`);
+      await attempt.write('PUT', 'limits', {json});
+      announce(`${json.rate === 0 ? 'Blocked' : 'Slowed'} ${json.client}`);
     },
   });
 }
@@ -65,7 +65,7 @@ export function limitsSection(signal) {
     show(element('p.error', {role: 'alert'}, messageOf(failure)));
   };
   poll(load, POLL_MS, signal, showFailure);
-  [login, changes].forEach(source => source.addEventListener('change', () => load().catch(showFailure), {signal}));
+  changes.addEventListener('change', () => load().catch(showFailure), {signal});
   return place;
 }
 

@@ -1,4 +1,4 @@
-import {login, read, rights} from './api.js';
+import {read, rights} from './api.js';
 import {size} from './bytes.js';
 import {endpoint, usersOf} from './clients.js';
 import {button, element, fill} from './dom.js';
@@ -58,7 +58,6 @@ export function showLoad(place) {
   };
   const showFailure = failure => fill(remark, element('p.error', {role: 'alert'}, messageOf(failure)));
   poll(load, POLL_MS, signal, showFailure);
-  login.addEventListener('change', () => load().catch(showFailure), {signal});
   draw();
   return {go() {}, end: () => ending.abort()};
 }

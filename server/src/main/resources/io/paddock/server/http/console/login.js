@@ -45,10 +45,11 @@ export function openLogin() {
         '. The password is at the end of the file with that name in its data directory, after the last colon. It changes every two minutes.'),
     ],
     action: 'Log in',
-    async submit(form) {
+    async submit(form, {signal}) {
       const [name, password] = [form.elements.user.value, form.elements.password.value];
       // The password of operator-secret expires within minutes, so the server returns one that lasts.
       const {password: lasting = password, ...granted} = await check(name, password);
+      signal.throwIfAborted();
       logIn(name, lasting, granted);
       const {role, meaning} = describe();
       notify(`${role}. ${meaning}`);

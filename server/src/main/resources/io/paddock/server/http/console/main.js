@@ -1,3 +1,4 @@
+import {login} from './api.js';
 import {notify} from './dialog.js';
 import {messageOf} from './failure.js';
 import {followHealth} from './health.js';
@@ -51,4 +52,11 @@ addEventListener('unhandledrejection', event => {
   }
 });
 addEventListener('hashchange', route);
+// The view begins anew, so that it keeps nothing that the previous user has seen or begun.
+login.addEventListener('change', () => {
+  document.getElementById('notice')?.remove();
+  current?.end();
+  current = undefined;
+  route();
+});
 route();

@@ -184,18 +184,16 @@ function openRestore(path, at, done) {
     element('label.check', {}, acls, 'Restore the earlier ACLs too, with their passwords'),
     progress);
   const review = element('div.review');
-  const back = button('Back', () => show(undefined));
-  const closed = new AbortController();
   let plan;
 
-  const {dialog, send, message} = openDialog({
+  const {send, back, message} = openDialog({
     title: `Restore ${path}`,
     content: [choice, review],
-    submit: () => (plan ? renumbered().then(applyPlan).then(done) : prepare()),
+    submit: async (form, attempt) => (plan ? applyPlan(await renumbered(plan, attempt.signal), attempt) : prepare(attempt.signal)),
+    done,
+    back: {text: 'Back', go: () => show(undefined)},
     style: 'wide',
   });
-  dialog.addEventListener('close', () => closed.abort());
-  send.before(back);
   show(undefined);
 
   function show(next) {
@@ -207,30 +205,26 @@ function openRestore(path, at, done) {
     fill(review, plan && element('p', {}, 'As of ', element('strong', {}, plan.asOf)), plan && describePlan(plan, message));
   }
 
-  function readAt(moment) {
+  function readAt(moment, signal) {
     const address = `past${encoded(path)}?${new URLSearchParams({at: moment, forRestore: 'true'})}`;
-    return readPast(address, progress, closed.signal).finally(() => fill(progress));
+    return readPast(address, progress, signal).finally(() => fill(progress));
   }
 
   /** A lock's container may have come and gone while the user read the plan. */
-  async function renumbered() {
-    const shown = plan;
+  async function renumbered(shown, signal) {
     if (!shown.raisesSequences || !shown.changes.some(({action}) => action === 'create')) {
       return shown;
     }
-    const numbers = numbersOf((await readAt(shown.zxid)).znodes);
-    if (plan !== shown) {
-      throw new Failure('Cancelled. Nothing was changed.');
-    }
+    const numbers = numbersOf((await readAt(shown.zxid, signal)).znodes);
     const raised = change => (change.action === 'create' && numbers.get(change.path) > (shown.numbers.get(change.path) ?? 0)
       ? {...change, after: {...change.after, nextSequence: numbers.get(change.path)}}
       : change);
     return {...shown, changes: shown.changes.map(raised)};
   }
 
-  async function prepare() {
-    const past = await readAt(withZone(input.value.trim()));
-    const next = await restoration(past, prunes.checked, acls.checked);
+  async function prepare(signal) {
+    const past = await readAt(withZone(input.value.trim()), signal);
+    const next = await restoration(past, prunes.checked, acls.checked, signal);
     if (next.changes.length === 0) {
       throw new Failure([`Nothing to do: ${path} has all that it had at zxid ${past.zxid}.`, ...next.warnings].join(' '));
     }
@@ -243,8 +237,8 @@ function numbersOf(znodes) {
   return new Map(znodes.map(({path, nextSequence}) => [path, nextSequence]));
 }
 
-function aclOf(path) {
-  return read(`acls${encoded(path)}`).then(({acl}) => acl, failure => (failure.name === 'NoAuth' ? [] : Promise.reject(failure)));
+function aclOf(path, signal) {
+  return read(`acls${encoded(path)}`, {signal}).then(({acl}) => acl, failure => (failure.name === 'NoAuth' ? [] : Promise.reject(failure)));
 }
 
 function inWords(time, zxid) {
@@ -253,7 +247,7 @@ function inWords(time, zxid) {
   return `${new Date(time).toLocaleString(undefined, {dateStyle: 'full', timeStyle: 'long'})}, ${age} ago, zxid ${zxid}`;
 }
 
-async function restoration({path, zxid, time, znodes}, prunes, restoresAcls) {
+async function restoration({path, zxid, time, znodes}, prunes, restoresAcls, signal) {
   const asOf = inWords(time, zxid);
   if (zxid === '0x0') {
     throw new Failure(`The ensemble had no transaction yet on ${asOf}.`);
@@ -263,13 +257,13 @@ async function restoration({path, zxid, time, znodes}, prunes, restoresAcls) {
   if (wanted.length === 0) {
     throw new Failure(`${path} was ephemeral: it belonged to a session.`);
   }
-  const subtree = await readSubtree(path);
+  const subtree = await readSubtree(path, signal);
   if (subtree.missingParents.length > 0) {
     throw new Failure(`${subtree.missingParents[0]} does not exist. Restore that instead, or create it first.`);
   }
-  const above = path === '/' ? [] : await aclOf(parentOf(path));
+  const above = path === '/' ? [] : await aclOf(parentOf(path), signal);
   const present = [{acl: above}, ...subtree.znodes];
-  const plan = await tried(path, guardedRestore(planOf(wanted, subtree, prunes), wanted, present, restoresAcls), subtree)
+  const plan = await tried(path, guardedRestore(planOf(wanted, subtree, prunes), wanted, present, restoresAcls), subtree, signal)
     .catch(failure => Promise.reject(new Failure(`${messageOf(failure)} The shell handles more: restore ${path} --at ${zxid}`)));
   const warnings = [...plan.warnings];
   if (znodes.length > wanted.length) {

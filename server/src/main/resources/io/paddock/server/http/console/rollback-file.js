@@ -1,7 +1,7 @@
 /** Writes the file with which the shell's `rollback` undoes an import. */
 
 import {aclText, hidesHashes} from './acl.js';
-import {write} from './api.js';
+import {dryRun} from './api.js';
 import {bytesOf} from './bytes.js';
 import {Failure} from './failure.js';
 import {encoded} from './paths.js';
@@ -37,7 +37,7 @@ export async function rollbackFileOf({root, clusterId, changes, isRestore}) {
 
 /** Only the server knows what `auth` stands for. */
 async function storedAcl(path, acl) {
-  return (await write('PUT', `acls${encoded(path)}?dryRun=true`, {json: {acl}})).acl;
+  return (await dryRun('PUT', `acls${encoded(path)}`, {json: {acl}})).acl;
 }
 
 function base64Of(znode) {

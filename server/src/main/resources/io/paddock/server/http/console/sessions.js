@@ -1,4 +1,4 @@
-import {login, read, rights, user, write} from './api.js';
+import {read, rights, user} from './api.js';
 import {endpoint, usersOf} from './clients.js';
 import {notify, openDialog} from './dialog.js';
 import {button, element, fill} from './dom.js';
@@ -42,7 +42,6 @@ export function showSessions(place, address) {
     }
   }
 
-  login.addEventListener('change', () => { list.reload(); go(shown); }, {signal});
   list.reload();
   go(address);
   return {go, end: () => ending.abort()};
@@ -55,10 +54,10 @@ function sessionDetails(found, ended) {
     content: element('p', {}, `Its ${ephemeralCount.toLocaleString()} ephemeral znodes are deleted, and its client must open another session.`),
     action: 'End session',
     style: 'danger',
-    async submit() {
-      await write('DELETE', `sessions/${session}`);
+    done: ended,
+    async submit(form, attempt) {
+      await attempt.write('DELETE', `sessions/${session}`);
       notify(`Ended session ${session}`);
-      ended();
     },
   });
   return [

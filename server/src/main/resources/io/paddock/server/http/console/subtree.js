@@ -8,11 +8,11 @@ import {RECORD, recordsIn} from './records.js';
  * @returns the `znodes` as of one `zxid`, parents first, or none if the root is missing; the `records` in and above
  *     them; the `missingParents` of the root; and the `clusterId`
  */
-export async function readSubtree(root) {
+export async function readSubtree(root, signal = undefined) {
   const above = ancestry(root).slice(0, -1);
-  const {zxid, history, znodes = []} = await read(`trees${encoded(root)}`).catch(failure => (failure.status === 404 ? {} : Promise.reject(failure)));
-  const records = await readRecords(above);
-  const parents = await Promise.all(znodes.length > 0 ? [] : above.map(path => find(path, 'none')));
+  const {zxid, history, znodes = []} = await read(`trees${encoded(root)}`, {signal}).catch(failure => (failure.status === 404 ? {} : Promise.reject(failure)));
+  const records = await readRecords(above, signal);
+  const parents = await Promise.all(znodes.length > 0 ? [] : above.map(path => find(path, 'none', signal)));
   const own = znodes.filter(({path}) => root !== '/' || !isWithin(SYSTEM, path));
   return {
     zxid,
@@ -28,13 +28,14 @@ export async function readSubtree(root) {
  * Reads the records of these znodes, as far as they have one.
  *
  * @param {string[]} roots
+ * @param {AbortSignal} [signal]
  */
-export async function readRecords(roots) {
-  const found = await Promise.all(roots.map(path => find(childOf(path, RECORD), 'auto')));
+export async function readRecords(roots, signal) {
+  const found = await Promise.all(roots.map(path => find(childOf(path, RECORD), 'auto', signal)));
   return recordsIn(found.filter(({error}) => error !== 'NoNode'));
 }
 
-function find(path, encoding) {
-  return read(znode(path, {encoding})).catch(failure =>
+function find(path, encoding, signal) {
+  return read(znode(path, {encoding}), {signal}).catch(failure =>
     (['NoNode', 'NoAuth'].includes(failure.name) ? {path, error: failure.name} : Promise.reject(failure)));
 }

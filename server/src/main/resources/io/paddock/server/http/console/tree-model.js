@@ -154,12 +154,6 @@ export class TreeModel extends EventTarget {
     });
     this.changed();
   }
-
-  /** Forgets everything, and loads the root again. */
-  reset() {
-    this.root.children = [newGap(this.root, '')];
-    return this.open(this.root);
-  }
 }
 
 /** Returns the gap in which a child would be, if there is one. */

@@ -1,6 +1,6 @@
 import {readable} from './acl.js';
 import {openAclForm} from './acl-form.js';
-import {login, read, user, znode} from './api.js';
+import {read, user, znode} from './api.js';
 import {blankText, bytesOf, size} from './bytes.js';
 import {DELETED_MAX, openCopy, openCreation, openDeletion} from './changes.js';
 import {ChildrenTable} from './children.js';
@@ -40,12 +40,15 @@ export class ZnodeView {
     this.updated = updated;
     this.place = element('section.znode', {'aria-label': 'Znode'});
     this.loading = new AbortController();
-    login.addEventListener('change', () => this.show(this.path), {signal});
+    this.ending = signal;
     signal.addEventListener('abort', () => this.loading.abort());
   }
 
   /** Loads and shows a znode, and follows its changes until another one is shown. */
   show(path) {
+    if (this.ending.aborted) {
+      return;
+    }
     this.loading.abort();
     this.loading = new AbortController();
     const {signal} = this.loading;
@@ -72,7 +75,7 @@ export class ZnodeView {
     const isShown = failure.status === 404 && this.past.isConnected && !this.facts?.isConnected;
     if (!signal.aborted && !isShown) {
       fill(this.place, this.head(path), element('p.error', {role: 'alert'}, messageOf(failure)),
-        acl ? access(acl, () => openAclForm(acl, () => this.show(path))) : undefined,
+        acl ? access(acl, () => openAclForm(acl, () => this.show(this.path))) : undefined,
         failure.status === 404 && this.past);
     }
   }
@@ -152,7 +155,7 @@ export class ZnodeView {
       }
     };
     choose(this.format ?? bestFormat(loaded));
-    const again = () => this.show(loaded.path);
+    const again = () => this.show(this.path);
     const may = letter => user() && acl.granted?.includes(letter);
     this.facts = element('dl', {}, ...facts(loaded, this.watches));
     const showsData = !isMereParent(loaded.stat);
@@ -180,7 +183,7 @@ export class ZnodeView {
   }
 
   imported(path) {
-    this.show(path);
+    this.show(this.path);
     return this.updated(path);
   }
 
@@ -201,7 +204,7 @@ export class ZnodeView {
       return element('div.actions', {}, exporting,
         element('span.hint', {}, 'Read-only. ', button('Log in', openLogin, {class: 'link'}), ' to make changes.'));
     }
-    const again = () => this.show(path);
+    const again = () => this.show(this.path);
     // A copy needs the hashes of the ACL. Its parent is not known yet.
     const isCopyable = path !== '/' && isLasting && (granted.includes('a') || acl.every(({scheme}) => scheme !== 'digest'));
     const isTooLarge = loaded.stat.numChildren >= DELETED_MAX;

@@ -9,7 +9,11 @@ import {ZnodeView} from './znode-view.js';
 /** While the user moves through the tree by keyboard, only znodes that stay selected for so long are loaded. */
 const REST_MS = 150;
 
-const model = new TreeModel();
+/** The tree stays open while the user visits other views, but no other user gets it. */
+let model = new TreeModel();
+login.addEventListener('change', () => {
+  model = new TreeModel();
+});
 
 /** Shows the tree next to one znode. Returns how to go to another one and how to end. */
 export function showZnodes(place, address) {
@@ -37,7 +41,6 @@ export function showZnodes(place, address) {
   const layout = element('div.znodes', {},
     element('section.side', {}, search.input, tree.list, search.results), details.place);
   place.append(layout);
-  login.addEventListener('change', () => model.reset(), {signal});
 
   async function go(path) {
     const shown = path.replace(/\/+$/, '') || '/';

@@ -26,6 +26,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +35,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** The web console in Chromium, served by the first of three servers. */
@@ -247,6 +250,125 @@ final class WebConsoleTest {
         browser.find("dialog .warning", "another client has changed this znode");
         browser.find(".diff .removed", "theirs");
         assertThat(data("/contested")).isEqualTo("theirs");
+    }
+
+    /** Presses a button with a script, which is faster than the mouse, and also works behind a dialog. */
+    private static void press(String selector, String text) throws InterruptedException {
+        browser.awaitResult("""
+                const found = [...document.querySelectorAll(arguments[0])]
+                  .find(each => each.textContent.startsWith(arguments[1]) && !each.disabled && each.checkVisibility());
+                found?.click();
+                return found && true""", selector, text);
+    }
+
+    private static void show(String path) throws InterruptedException {
+        browser.go("#/znodes" + path);
+        browser.awaitResult("return document.querySelector('.znode .path')?.textContent === arguments[0] || null", path);
+    }
+
+    private static void slowDownNetwork() throws IOException {
+        browser.run(Files.readString(Path.of("src/test/resources/browser/slow-network.js")));
+        browser.run("window.confirm = () => true");
+    }
+
+    /** Presses the button that writes, and delays the requests that follow. */
+    private static void submitAndHold(String button) throws InterruptedException {
+        browser.find("dialog .primary:enabled", button);
+        browser.run("network.hold(); document.querySelector('dialog .primary').click()");
+    }
+
+    private static Object writesAfterRelease() throws InterruptedException {
+        browser.run("network.release()");
+        return browser.awaitResult("return network.running === 0 ? network.writes : null");
+    }
+
+    /** Fills in a dialog that asks the server before it writes, and returns the button that writes. */
+    private static String prepare(String dialog, String earlier) throws InterruptedException {
+        show("/pending");
+        switch (dialog) {
+            case "editor" -> {
+                press(".actions button", "Edit");
+                browser.edit("mine");
+                press("dialog button", "Review changes");
+            }
+            case "ACL" -> press(".acl button", "Change");
+            case "import" -> {
+                press(".actions button", "Import");
+                browser.type("dialog [name=root]", "/pending");
+                browser.edit("{\"$data\": \"mine\"}");
+                press("dialog button", "Show the plan");
+            }
+            default -> {
+                press(".past button", "Restore an earlier state");
+                browser.type("dialog [name=at]", earlier);
+                press("dialog button", "Show the plan");
+            }
+        }
+        return List.of("editor", "ACL").contains(dialog) ? "Save" : "Apply";
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "editor, Cancel Escape Back view logout",
+        "ACL, Cancel view logout",
+        "import, Cancel Back logout",
+        "restore, Cancel Back"
+    })
+    void leavingADialogEndsItsPendingWrite(String dialog, String exits) throws Exception {
+        if (zookeeper().exists("/pending", false) == null) {
+            create("/pending", "");
+        }
+        long earlier = zookeeper().setData("/pending", new byte[] {'1'}, -1).getMzxid();
+        Stat before = zookeeper().setData("/pending", new byte[] {'2'}, -1);
+        logIn();
+        slowDownNetwork();
+
+        for (String exit : exits.split(" ", -1)) {
+            submitAndHold(prepare(dialog, "0x" + Long.toHexString(earlier)));
+            switch (exit) {
+                case "Escape" -> browser.run("document.querySelector('dialog').dispatchEvent(new Event('cancel'))");
+                case "view" -> {
+                    browser.go("#/load");
+                    browser.find("h1", "Load");
+                }
+                case "logout" -> press("#login", "Log out");
+                default -> press("dialog button", exit);
+            }
+
+            assertThat(writesAfterRelease()).as("writes after %s", exit).isEqualTo(0L);
+            if (exit.equals("Back")) {
+                press("dialog button", "Cancel");
+            }
+            browser.awaitGone("dialog", "");
+        }
+        assertThat(zookeeper().exists("/pending", false)).isEqualTo(before);
+    }
+
+    @Test
+    void aSentWriteIsTheReviewedOneAndCannotBeCancelled() throws Exception {
+        create("/sent", "one");
+        logIn();
+        slowDownNetwork();
+        show("/sent");
+        press(".actions button", "Edit");
+        browser.edit("reviewed");
+        press("dialog button", "Review changes");
+        submitAndHold("Save");
+        browser.run("document.querySelector('.CodeMirror').CodeMirror.setValue('half-typ')");
+        assertThat(writesAfterRelease()).isEqualTo(1L);
+        assertThat(data("/sent")).isEqualTo("reviewed");
+
+        browser.find(".data", "reviewed");
+        press(".actions button", "Delete");
+        submitAndHold("Delete");
+
+        assertThat(browser.find("dialog", "").getText())
+                .contains("cannot be cancelled")
+                .doesNotContain("Cancel");
+        press("dialog button", "Close");
+        browser.find("#notice", "cannot be cancelled");
+        browser.run("network.release()");
+        browser.find("#notice", "Deleted /sent");
     }
 
     @Test
