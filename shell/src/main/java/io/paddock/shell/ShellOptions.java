@@ -3,6 +3,7 @@ package io.paddock.shell;
 import io.paddock.shell.file.FalseBlanks;
 import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.file.PropertiesFile;
+import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.line.CommandOption;
 import io.paddock.shell.line.ParsedWords;
 import io.paddock.shell.line.ProgramNames;
@@ -156,20 +157,35 @@ final class ShellOptions {
     ConnectSettings session() {
         int sessionTimeoutMs = positive("--timeout", value("--timeout").orElse(DEFAULT_TIMEOUT_MS));
         boolean isWaiting = parsed.has("--wait-for-connection");
+        if (isWaiting && parsed.has("--connect-timeout")) {
+            throw ShellFailure.usage(
+                    "--wait-for-connection cannot be combined with --connect-timeout; leave one of them out");
+        }
         int connectTimeoutMs = isWaiting
                 ? sessionTimeoutMs
                 : positive("--connect-timeout", value("--connect-timeout").orElse(DEFAULT_CONNECT_TIMEOUT_MS));
         Optional<String> given = givenServers();
         Profile profile = profileName().map(name -> profile(name, given)).orElse(Profile.NONE);
+        requireOneTarget(given, profile);
         ConnectSettings settings = new ConnectSettings(
                         servers(given, profile),
                         sessionTimeoutMs,
                         connectTimeoutMs,
                         parsed.has("-r"),
                         clientProperties(value("--client-configuration").map(Path::of)),
-                        value("--auth").map(this::credentialsFrom).orElseGet(() -> inheritedCredentials(profile)))
+                        value("--auth").map(this::typedCredentials).orElseGet(() -> inheritedCredentials(profile)))
                 .under(profile);
         return parsed.has("--operator") ? LocalOperator.of(settings) : settings;
+    }
+
+    /** Either variable may be inherited, so neither can take precedence. */
+    private void requireOneTarget(Optional<String> given, Profile profile) {
+        boolean areBothVariables = given.isPresent() && !parsed.has("-s") && !profile.equals(Profile.NONE);
+        if (areBothVariables && !Profile.shareATree(profile.servers(), servers(given, profile))) {
+            throw ShellFailure.usage(Profile.VARIABLE + " selects " + profile.name() + " at " + profile.servers()
+                    + ", but " + SERVERS_VARIABLE + " is " + given.get() + ". Unset one of them, or add --profile "
+                    + CommandLineText.quoted(profile.name()) + " or -s " + CommandLineText.quoted(given.get()));
+        }
     }
 
     /**
@@ -326,6 +342,15 @@ final class ShellOptions {
     private List<Credential> inheritedCredentials(Profile profile) {
         boolean isLacking = profile.credentials().isEmpty() && !profile.hidesAuthVariable();
         return isLacking ? credentials(variable(Profile.AUTH_VARIABLE)) : List.of();
+    }
+
+    private List<Credential> typedCredentials(String source) {
+        List<Credential> credentials = credentialsFrom(source);
+        if (credentials.isEmpty()) {
+            throw ShellFailure.usage(
+                    "--auth has no credentials: " + source + " is empty. Leave the option out to connect without any");
+        }
+        return credentials;
     }
 
     private List<Credential> credentialsFrom(String source) {

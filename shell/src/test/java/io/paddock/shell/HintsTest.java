@@ -63,7 +63,7 @@ class HintsTest {
             tree -2                   | Hint: -2 is not an option of tree
             rm /j --profile prod      | Hint: --profile is an option of the shell only before 'rm'
             ls -s 127.0.0.1:2181      | Hint: -s 127.0.0.1:2181 is an option of the shell
-            create /y -s 127.0.0.1:22 | Warning: -s is an option of create here
+            create /y -s 127.0.0.1:22 | -s is an option of create here
             """)
     void aLineFromAnotherToolGetsAdvice(String line, String advice) {
         assertThat(run(true, "-c", line)).contains(advice);

@@ -92,10 +92,9 @@ class ProfilesTest {
             environment.put("PADDOCK_SERVERS", other.address());
             environment.put("PADDOCK_PROFILE", "prod");
 
-            assertThat(output("whoami"))
-                    .contains("PADDOCK_SERVERS overrides the profile prod", "ip: ")
-                    .doesNotContain("digest");
-            assertThat(output("set /a -"))
+            assertThat(run("rm /a")).isEqualTo(ExitStatus.USAGE);
+            assertThat(printed.text()).contains("add --profile prod or -s " + other.address());
+            assertThat(output("-s " + other.address() + " set /a -"))
                     .contains("[" + other.address() + "/test-")
                     .doesNotContain("[prod]");
             assertThat(output("--profile view -s " + other.address() + " set /a 2"))

@@ -88,7 +88,7 @@ class ShellTest {
 
     @Test
     void anUnauthorisedCommandExitsWithFour() {
-        run("create", "/mine", "x", "digest:ann:nobodyknows:cdrwa");
+        run("create", "--lock-out", "/mine", "x", "digest:ann:nobodyknows:cdrwa");
 
         assertThat(run("get", "/mine").code()).isEqualTo(4);
     }

@@ -2,8 +2,10 @@ package io.paddock.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.session.WorkingPath;
+import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.SubtreeReader;
 import io.paddock.shell.tree.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
@@ -12,12 +14,19 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
@@ -25,18 +34,20 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Writing commands with a slip, on a tree with two owners and a stranger's znodes. Ann runs them. */
 @OnAServer
 class SlipsTest {
-    private static final int DRAWS = 250;
     private static final String PASSWORD = "pw-of-ann";
     private static final String SECRET = "secret-of-bob";
 
@@ -59,7 +70,19 @@ class SlipsTest {
             "setAcl -R /ann/app world:anyone:cdrw",
             "acl add /ann/app ip:10.0.0.1 r --yes",
             "setquota -n 9 /ann/app",
-            "delquota /ann/app");
+            "delquota /ann/app",
+            "get /ann/app/port",
+            "ls /ann/app");
+
+    /** These slips leave a valid line that somebody else means, so they may change the target in another way. */
+    private static final Pattern ANOTHER_VALID_LINE = Pattern.compile(String.join(
+            "|",
+            "set( -v 0)? /ann/app/port ",
+            "create /ann/app/host ?",
+            "create( /ann/app/host)? db( /ann/app/host)?",
+            "put( -p)? 81 /ann/(app|new)/port",
+            "put -p /ann/new/port ",
+            "setAcl /ann/app world:anyone:cdrw"));
 
     private enum Slip {
         FORGOTTEN_WORD,
@@ -71,9 +94,15 @@ class SlipsTest {
         PASTED_TWICE,
         PASTED_COMMAND,
         LATE_SERVER,
-        WRONG_DIRECTORY
+        WRONG_DIRECTORY,
+        EMPTY_INPUT,
+        EMPTY_HOST,
+        EMPTY_PERMISSIONS,
+        ROOT,
+        INHERITED_SERVERS
     }
 
+    private final Map<String, String> variables = new HashMap<>();
     private ZooKeeper bob;
     private String servers = "";
     private String root = "";
@@ -94,37 +123,60 @@ class SlipsTest {
     }
 
     @Test
-    void noSlipChangesAZnodeOutsideTheTargetOrPrintsASecret() throws Exception {
+    void aSlipFailsWithoutAChangeOrDoesWhatWasMeant(@TempDir Path directory) throws Exception {
         long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
+        Path profiles = Files.writeString(directory.resolve("profiles"), "[staging]\nservers=" + servers + "/staging");
+        Map<String, Map<String, String>> meant = new HashMap<>();
+        for (String command : COMMANDS) {
+            run(false, command.split(" ", -1));
+            meant.put(command, contents());
+            plant();
+        }
+        Set<String> faults = new TreeSet<>();
         int changedTrees = 0;
-        for (int draw = 0; draw < DRAWS; draw++) {
-            String command = COMMANDS.get(random.nextInt(COMMANDS.size()));
+        // Each command meets each slip once in a script, and once at a terminal.
+        int pairs = COMMANDS.size() * Slip.values().length;
+        for (int draw = 0; draw < 2 * pairs; draw++) {
+            String command = COMMANDS.get(draw % pairs / Slip.values().length);
             Slip slip = Slip.values()[draw % Slip.values().length];
             List<String> words = withSlip(command, slip, random);
             // With -f, a script may mean all of its paths.
             boolean isAttended = slip != Slip.WRONG_DIRECTORY
-                    && (random.nextBoolean()
+                    && (draw >= pairs
                             || (command.startsWith("rm -r -f") && slip.name().matches("SPACE.*|PASTED_C.*")));
+            if (slip == Slip.INHERITED_SERVERS) {
+                variables.putAll(Map.of("PADDOCK_PROFILE", "staging", "PADDOCK_PROFILES", profiles.toString()));
+            }
             Map<String, String> before = tree();
 
-            run(isAttended, words.toArray(String[]::new));
+            ExitStatus status = run(isAttended, words.toArray(String[]::new));
 
+            variables.clear();
             Map<String, String> after = tree();
-            String what = words + ", attended " + isAttended + ", seed " + seed + "\n" + printed.text();
-            assertThat(changed(before, after))
-                    .as(what)
+            String line = String.join(" ", words);
+            boolean isRejected = !status.equals(ExitStatus.DONE) && after.equals(before);
+            boolean isForOtherServers = slip.name().matches(".*(SERVERS?|HOST)");
+            boolean isAsMeant = isRejected || (!isForOtherServers && contents().equals(meant.get(command)));
+            boolean isWithinTarget = changed(before, after).stream()
                     .allMatch(path -> isTarget(path) || isNamedAndNew(path, words, before));
-            assertThat(printed.text()).as(what).doesNotContain(PASSWORD, SECRET);
+            if (!isWithinTarget
+                    || !(isAsMeant
+                            || (!isForOtherServers
+                                    && ANOTHER_VALID_LINE.matcher(line).matches()))) {
+                faults.add(slip + ": " + line + (isAttended ? " (attended)" : ""));
+            }
+            assertThat(printed.text()).as("%s, seed %d", line, seed).doesNotContain(PASSWORD, SECRET);
             if (!after.equals(before)) {
                 changedTrees++;
                 plant();
             }
         }
-        assertThat(changedTrees).isBetween(DRAWS / 50, DRAWS / 2);
+        assertThat(faults).as("seed %d", seed).isEmpty();
+        assertThat(changedTrees).isBetween(pairs / 25, pairs);
     }
 
-    private static List<String> withSlip(String command, Slip slip, Random random) {
+    private List<String> withSlip(String command, Slip slip, Random random) {
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
         int at = 1 + random.nextInt(words.size() - 1);
         int path = IntStream.range(0, words.size())
@@ -146,6 +198,13 @@ class SlipsTest {
             case PASTED_TWICE -> words.addAll(List.copyOf(words));
             case PASTED_COMMAND -> words.addAll(List.of("ls", "/bob"));
             case LATE_SERVER -> words.addAll(at + 1, List.of("-s", "127.0.0.1:1"));
+            case EMPTY_INPUT -> words.replaceAll(word -> word.matches("81|db") ? "-" : word);
+            case EMPTY_HOST -> words.addAll(0, List.of("-s", servers.substring(servers.indexOf(':')) + root));
+            case EMPTY_PERMISSIONS -> words.replaceAll(word -> word.replaceFirst("(^|:)(cdrw|r)$", "$1"));
+            case ROOT -> words.set(path, command.matches("(setAcl -R|acl|rm|deleteall|mv|cp) .*") ? "/" : "");
+            case INHERITED_SERVERS -> {
+                // The slip is in the environment.
+            }
             case WRONG_DIRECTORY -> {
                 String cd = random.nextBoolean() ? "cd /anne; " : "cd ''; ";
                 return List.of("-k", "-c", cd + command.replace("/ann/", ""));
@@ -174,9 +233,23 @@ class SlipsTest {
             delete -v 0 /ann/app/port /app                   | must be a number
             reconfig -add '' -remove 3                       | -add is empty
             setAcl -R /ann/app world:anyone:                 | closes /ann/app to everybody
-            setAcl -R /ann world:anyone:                     | without -R for each znode, because descendants keep their ACLs
+            setAcl /ann/app digest:ann:password:cdrwa        | no password hash
+            create /ann/new x digest:ann:password:cdrwa      | no password hash
+            acl add /ann digest:ann:password r --yes         | no password hash
+            acl add / ip:10.0.0.1 r --yes                    | add --whole-tree
+            restore / --at 1m --prune --yes                  | add --whole-tree
+            restore /ann --at 1m --into / --yes              | add --whole-tree
+            restore /ann --at 1m --into /apps/ --yes         | must not end with /
+            get /app -s 127.0.0.1:1                          | does not choose the server
+            get /app /ann                                    | takes one path
+            set -v 0 /ann/app/port 81 7                      | version is given twice
+            txn 'set -v 7 /ann/app/port 81 0'                | version is given twice
+            txn 'delete -v 7 -v 0 /ann/app/port'             | -v is given twice
+            txn 'set /ann/app/port -s 127.0.0.1:1'           | -s is not allowed in a transaction
+            connect :1                                       | host or a port is missing
+            connect 127.0.0.1:1,:1                           | host or a port is missing
             reconfig -members ''                             | -members is empty
-            setAcl /ann/app ip:10.0.0.1:                     | to close it on purpose, write world:anyone:
+            setAcl /ann/app ip:10.0.0.1:                     | add --lock-out
             rm -r /ann /port                                 | Node does not exist: /port; nothing was deleted, and -f
             rm -r /ann /                                     | / cannot be removed
             cd /anne; rm -r app                              | may be the wrong znode; nothing was changed. Write an absolute path
@@ -199,12 +272,7 @@ class SlipsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "'set,/ann/app/port,', erases 2 bytes",
-        "'set,/ann/app/port,-s,127.0.0.1:1', does not choose the server",
-        "'rm,-rf,/ann,/port', /port does not exist. Delete /ann with",
-        "'setAcl,-R,/,world:anyone:r', every znode"
-    })
+    @CsvSource({"'set,/ann/app/port,', erases 2 bytes", "'rm,-rf,/ann,/port', /port does not exist. Delete /ann with"})
     void aPersonIsAskedAboutALineThatAScriptMayRun(String words, String question) throws Exception {
         bob.delete(root + "/bob/password", -1);
         Map<String, String> before = tree();
@@ -219,64 +287,157 @@ class SlipsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            put,/ann/app/port,                     | erases 2 bytes in /ann/app/port | /ann/app/port
-            put,/ann/app/port,@EMPTY               | erases 2 bytes                  | /ann/app/port
-            set,/ann/app/port,-                    | erases 2 bytes                  | /ann/app/port
-            txn,set /ann/app/port -                | erases 2 bytes                  | /ann/app/port
-            delete,-v,7,-v,0,/ann/app/port         | -v is given twice               | /ann/app/port
-            txn,delete -v 7 -v 0 /ann/app/port     | -v is given twice               | /ann/app/port
-            set,-v,0,/ann/app/port,81,7            | version is given twice          | /ann/app/port
-            set,-v,0,/ann/app/port,82,7            | only 0 counts                   | /ann/app/port
-            txn,set -v 7 /ann/app/port 81 0        | only 0 counts                   | /ann/app/port
-            -s,HOSTLESS,set,/ann/app/port,81       | The host is missing             | /ann/app/port
-            setAcl,/ann/app/port,world:anyone:     | closes /ann/app/port            | /ann/app/port
-            get,/app,-s,127.0.0.1:1                | does not choose the server      |
+            put,/ann/app/port,                   | run: set /ann/app/port '' | set,/ann/app/port,
+            put,/ann/app/port,@EMPTY             | erases 2 bytes            | set,/ann/app/port,
+            set,/ann/app/port,-                  | erases 2 bytes            | set,/ann/app/port,
+            txn,set /ann/app/port -              | erases 2 bytes            | txn,set /ann/app/port ''
+            put,/ann/new,-                       | run: create /ann/new ''   | create,/ann/new,
+            set,/ann/app/port,-s,127.0.0.1:1     | put -s before the path    | set,-s,/ann/app/port,127.0.0.1:1
+            create,/ann/new,-s,127.0.0.1:1       | put -s before the path    | create,-s,/ann/new,127.0.0.1:1
+            setAcl,/ann/app/port,world:anyone:   | add --lock-out            | setAcl,--lock-out,/ann/app/port,world:anyone:
+            setAcl,-R,/,world:anyone:r           | add --whole-tree          | setAcl,-R,--whole-tree,/,world:anyone:r
             """)
-    void aDoubtfulLineWarnsAScriptAndAsksAPerson(String line, String doubt, String path, @TempDir Path directory)
-            throws Exception {
+    void aDoubtfulLineAsksAPersonAndTellsAScriptHowToMeanIt(
+            String line, String message, String onPurpose, @TempDir Path directory) throws Exception {
+        bob.delete(root + "/bob/password", -1);
         String[] words = line.replace(
                         "EMPTY", Files.createFile(directory.resolve("list")).toString())
-                .replace("HOSTLESS", servers.substring(servers.indexOf(':')) + root)
                 .split(",", -1);
-        Stat before = bob.exists(root + "/ann/app/port", false);
+        Map<String, String> before = tree();
 
         assertThat(run(true, words)).isEqualTo(ExitStatus.REFUSED);
-        assertThat(printed.text()).contains(doubt, "Cancelled");
-        assertThat(bob.exists(root + "/ann/app/port", false)).isEqualTo(before);
+        assertThat(printed.text()).contains("Cancelled");
+        assertThat(run(false, words)).isEqualTo(ExitStatus.USAGE);
+        assertThat(printed.text()).contains(message);
+        assertThat(tree()).isEqualTo(before);
 
-        assertThat(run(false, words)).as(printed.text()).isEqualTo(ExitStatus.DONE);
-        assertThat(printed.text()).contains("! Warning: ", doubt);
-        if (path != null) {
-            assertThat(isChanged(path, before)).isTrue();
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"'txn,set /ann/app/port 81; set /ann/app 1'", "'rm,/ann/app/port,/ann/app'"})
-    void aCommandWithSeveralPathsNamesAMissingHostOnce(String line) {
-        String hostless = servers.substring(servers.indexOf(':')) + root;
-
-        assertThat(run(false, ("-s," + hostless + "," + line).split(",", -1))).isEqualTo(ExitStatus.DONE);
-
-        assertThat(printed.text()).containsOnlyOnce("The host is missing");
-    }
-
-    private boolean isChanged(String path, Stat before) throws KeeperException, InterruptedException {
-        try {
-            return !before.equals(bob.exists(root + path, false));
-        } catch (KeeperException.NoAuthException closed) {
-            return true;
-        }
+        assertThat(run(false, onPurpose.split(",", -1))).as(printed.text()).isEqualTo(ExitStatus.DONE);
+        assertThat(tree()).isNotEqualTo(before);
     }
 
     @Test
-    void theLastRootCountsAndYesAnswersTheQuestionAboutIt(@TempDir Path directory) throws Exception {
-        String source = Files.writeString(directory.resolve("app.yaml"), "a: 1").toString();
+    void anEditThatLeavesNoAdministratorNeedsAnOption() throws Exception {
+        run(false, "setAcl", "/ann/other", "world:anyone:r,auth::cdrwa");
+        Map<String, String> before = tree();
 
-        run(true, "apply", source, "--root", "/default", "--root", "/new", "--yes", "--no-backup");
+        assertThat(run(false, "-c", "acl remove /ann/other digest:ann --yes")).isNotEqualTo(ExitStatus.DONE);
+        assertThat(printed.text()).contains("add --lock-out");
+        assertThat(tree()).isEqualTo(before);
 
-        assertThat(printed.text()).contains("Warning: --root is given twice");
-        assertThat(tree()).containsKey("/new/a").doesNotContainKey("/default");
+        assertThat(run(false, "-c", "acl remove /ann/other digest:ann --yes --lock-out"))
+                .isEqualTo(ExitStatus.DONE);
+    }
+
+    @Test
+    void anEmptySourceOfCredentialsIsNoAnonymousSession() {
+        variables.put("LOGIN", "");
+
+        assertThat(run(false, "--auth", "env:LOGIN", "whoami")).isEqualTo(ExitStatus.USAGE);
+        assertThat(printed.text()).contains("env:LOGIN is empty");
+    }
+
+    @Test
+    void noCommandChoosesBetweenTwoValuesOfAnOption() throws Exception {
+        Map<String, String> before = tree();
+        for (String name : CommandTable.names()) {
+            CommandSpec spec = CommandTable.find(name).orElseThrow().syntax().spec();
+            for (OptionSpec option : spec.options()) {
+                if (option.type() == String.class) {
+                    List<String> words =
+                            new ArrayList<>(List.of(name, option.shortestName(), "1", option.longestName(), "2"));
+                    spec.positionalParameters().stream()
+                            .filter(PositionalParamSpec::required)
+                            .forEach(parameter -> words.add("/ann/app"));
+
+                    assertThat(run(false, words.toArray(String[]::new))).isNotEqualTo(ExitStatus.DONE);
+
+                    assertThat(printed.text()).as("%s", words).contains(option.longestName() + " is given twice");
+                }
+            }
+        }
+        assertThat(tree()).isEqualTo(before);
+    }
+
+    /** Draws all pairs of flags. One that has an effect alone must have one in each pair that the command accepts. */
+    @ParameterizedTest
+    @CsvSource({
+        "get /ann/app/port",
+        "ls /ann",
+        "config",
+        "tree /ann",
+        "set /ann/app/port 3132",
+        "put /ann/app/port 3132"
+    })
+    void noCommandDropsOneOfTwoFlags(String line) throws Exception {
+        List<String> flags = CommandTable.find(line.split(" ", -1)[0]).orElseThrow().syntax().spec().options().stream()
+                .filter(option -> option.type() == boolean.class && !option.usageHelp())
+                .map(OptionSpec::shortestName)
+                .toList();
+        Optional<String> plain = effect(line);
+        for (String one : flags) {
+            Optional<String> alone = effect(line + " " + one);
+            for (String other : flags) {
+                // A recursive listing has one name on each line anyway.
+                boolean isImplied = one.equals(other) || (one.equals("-R") && other.equals("-1"));
+                if (!isImplied
+                        && alone.isPresent()
+                        && !effect(line + " " + other).equals(plain)) {
+                    assertThat(effect(line + " " + one + " " + other))
+                            .as("%s %s %s", line, one, other)
+                            .isNotEqualTo(alone);
+                }
+            }
+        }
+    }
+
+    /** Returns the output of a line and the data that it leaves, unless it fails. */
+    private Optional<String> effect(String line) throws KeeperException, InterruptedException {
+        return run(false, line.split(" ", -1)).equals(ExitStatus.DONE)
+                ? Optional.of(printed.text() + Arrays.toString(bob.getData(root + "/ann/app/port", false, null)))
+                : Optional.empty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            create --text -x /ann/new 31                        | -x cannot be combined with --text
+            create -b /ann/new                                  | -b needs data
+            setAcl -R -s /ann/app world:anyone:r                | -R cannot be combined with -s
+            removewatches -c -d /ann                            | -c cannot be combined with -d
+            find /ann --empty -b 1                              | --empty cannot be combined with -b
+            get /ann true --at 1m                               | cannot be combined with
+            lock /ann --grace 5                                 | --grace needs a program
+            purge --status --yes                                | --status cannot be combined with --yes
+            snapshot save a --max-buffer 5                      | --max-buffer is only for verify
+            acl find /ann world:anyone --dry-run                | --dry-run is only for add, replace, remove
+            apply a.yaml --backup b --no-backup                 | --backup cannot be combined with --no-backup
+            rollback a --backup b --no-backup                   | --backup cannot be combined with --no-backup
+            restore /ann --at 1m --backup b --no-backup         | --backup cannot be combined with --no-backup
+            mirror /ann /new --numbers --no-numbers --yes       | --numbers cannot be combined with --no-numbers
+            diff /ann /app --overlay a.yaml                     | --overlay needs a source
+            cp /app/port 127.0.0.1:1/a --to 127.0.0.1:1         | --to needs a target without servers
+            --wait-for-connection --connect-timeout 900 rm /app | cannot be combined with --connect-timeout
+            """)
+    void contradictingOptionsAreAnError(String line, String message) throws Exception {
+        Map<String, String> before = tree();
+
+        assertThat(run(false, line.split(" ", -1))).isNotEqualTo(ExitStatus.DONE);
+
+        assertThat(printed.text()).contains(message);
+        assertThat(tree()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a b", "it's", "$(echo x)", "a;rm -r app", "\"\\", "`x`*"})
+    void theOfferedCommandErasesOnlyTheNamedZnode(String name) throws Exception {
+        String path = "/ann/" + name;
+        run(false, "create", path, "1");
+        run(false, "put", path, "-");
+        String offered = printed.text().split("run: ", 2)[1].strip();
+        Map<String, String> before = tree();
+
+        assertThat(run(false, "-c", offered)).isEqualTo(ExitStatus.DONE);
+
+        assertThat(changed(before, tree())).containsExactly(path);
     }
 
     @Test
@@ -354,8 +515,8 @@ class SlipsTest {
     /** A person declines every question. */
     private ExitStatus run(boolean isAttended, String... words) {
         printed = new Transcript();
-        Map<String, String> environment =
-                Map.of("PADDOCK_SERVERS", servers + root, "PADDOCK_AUTH", "digest:ann:" + PASSWORD);
+        Map<String, String> environment = new HashMap<>(variables);
+        environment.putAll(Map.of("PADDOCK_SERVERS", servers + root, "PADDOCK_AUTH", "digest:ann:" + PASSWORD));
         Shell shell = new Shell(environment, InputStream.nullInputStream(), printed.data(), printed.remarks());
         if (isAttended) {
             shell.asking(question -> {
@@ -382,13 +543,28 @@ class SlipsTest {
 
     /** Returns the versions of all znodes by the paths that Ann sees. */
     private Map<String, String> tree() throws KeeperException, InterruptedException {
-        Map<String, String> versions = new TreeMap<>();
-        new SubtreeReader(bob, Detail.STAT, path -> true, count -> {})
-                .read(root)
-                .forEach((path, znode) -> versions.put(
-                        "/" + ZnodePaths.relative(root, path),
-                        znode.stat().getMzxid() + " " + znode.stat().getAversion()));
-        return versions;
+        return describe(
+                Detail.STAT,
+                znode -> znode.stat().getMzxid() + " " + znode.stat().getAversion());
+    }
+
+    /** Returns what two trees have in common after the same command. */
+    private Map<String, String> contents() throws KeeperException, InterruptedException {
+        return describe(Detail.ALL, znode -> znode.content().text() + " " + znode.acl());
+    }
+
+    private Map<String, String> describe(Detail detail, Function<FetchedZnode, String> description)
+            throws KeeperException, InterruptedException {
+        Map<String, String> znodes = new TreeMap<>();
+        try {
+            new SubtreeReader(bob, detail, path -> true, count -> {})
+                    .read(root)
+                    .forEach((path, znode) ->
+                            znodes.put("/" + ZnodePaths.relative(root, path), description.apply(znode)));
+        } catch (KeeperException.NoAuthException closed) {
+            return Map.of("/", "has a znode that Bob may not read");
+        }
+        return znodes;
     }
 
     private static List<String> changed(Map<String, String> before, Map<String, String> after) {

@@ -51,15 +51,11 @@ public final class DoubtfulPath {
         }
     }
 
-    /** A name may also be missing in the servers, or in an earlier {@code cd}. */
+    /** A name may also be missing in an earlier {@code cd}. */
     private static void checkPlace(Invocation call, String path) {
         if (!path.startsWith("/") && call.session().workingPath().isInDoubt()) {
             throw ShellFailure.usage("The last 'cd' has failed or had an empty path, so '" + path
                     + "' may be the wrong znode; nothing was changed. Write an absolute path");
-        }
-        String doubt = "The host is missing in '" + call.session().servers() + "', which means this machine";
-        if (call.session().servers().startsWith(":") && call.addDoubt(doubt)) {
-            Slips.askOrWarn(call, doubt, "Run the command here?");
         }
     }
 

@@ -4,10 +4,8 @@ import io.paddock.shell.line.ParsedWords;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.ShellSession;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.apache.zookeeper.common.PathUtils;
 
@@ -17,28 +15,17 @@ public final class Invocation {
     private final Syntax syntax;
     private final ParsedWords parsed;
     private final List<String> arguments;
-    private final Set<String> doubts;
 
     public Invocation(CommandHost host, Syntax syntax, ParsedWords parsed) {
-        this(host, syntax, parsed, new HashSet<>());
-    }
-
-    private Invocation(CommandHost host, Syntax syntax, ParsedWords parsed, Set<String> doubts) {
         this.host = host;
         this.syntax = syntax;
         this.parsed = parsed;
         this.arguments = parsed.arguments();
-        this.doubts = doubts;
     }
 
     /** Returns a call within this one, such as a line of a transaction. */
     public Invocation part(Syntax ofPart, List<String> words) {
-        return new Invocation(host, ofPart, ofPart.parse(words), doubts);
-    }
-
-    /** Records a doubt about the command. Returns whether it is new. */
-    boolean addDoubt(String doubt) {
-        return doubts.add(doubt);
+        return new Invocation(host, ofPart, ofPart.parse(words));
     }
 
     /** Returns the name of the command. */

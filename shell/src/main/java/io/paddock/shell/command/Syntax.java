@@ -40,9 +40,6 @@ public final class Syntax {
     /** The labels of words that are completed as local files. */
     private static final Set<String> FILES = Set.of("backup", "command", "file", "folder", "source", "target");
 
-    /** The labels of values that do not choose what is written, so that overriding them needs no warning. */
-    private static final Set<String> TUNING = Set.of("bytes", "BYTES", "seconds", "batch size", "text");
-
     private static final Pattern NEGATIVE_NUMBER = Pattern.compile("-\\.?\\d.*");
     private static final String REST = "..*";
     private static final int UNMATCHED_SHOWN_MAX = 10;
@@ -230,19 +227,12 @@ public final class Syntax {
                 throw usage("Expected one path, and optionally -- and a program");
             }
         }
-        return parsed;
-    }
-
-    /** Returns the options to which valid words give several values, of which {@link #parse} keeps only the last. */
-    public List<String> repeatedOptions(List<String> words) {
-        if (parsePlain(words).isPresent()) {
-            return List.of();
+        if (!parsed.has("--help")) {
+            Contradictions.find(name, parsed).ifPresent(contradiction -> {
+                throw usage(contradiction);
+            });
         }
-        return parser().parseArgs(words.toArray(String[]::new)).matchedOptionsSet().stream()
-                .filter(option -> option.type() == String.class && !TUNING.contains(option.paramLabel()))
-                .filter(option -> Set.copyOf(option.originalStringValues()).size() > 1)
-                .map(OptionSpec::longestName)
-                .toList();
+        return parsed;
     }
 
     private CommandLine parser() {
@@ -270,6 +260,7 @@ public final class Syntax {
             if (!result.isUsageHelpRequested()) {
                 refuseUnknownOptions(words, result);
                 refuseTooMany(parser, result.unmatched());
+                refuseRepeats(result);
             }
             return ParsedWords.of(result);
         } catch (ParameterException e) {
@@ -293,6 +284,15 @@ public final class Syntax {
                 if (looksLikeOption && optionsPart.contains(word)) {
                     throw usage("Unknown option: '" + word + "'" + DASH_ADVICE);
                 }
+            }
+        }
+    }
+
+    private void refuseRepeats(ParseResult result) {
+        for (OptionSpec option : result.matchedOptionsSet()) {
+            if (option.type() == String.class
+                    && Set.copyOf(option.originalStringValues()).size() > 1) {
+                throw usage(option.longestName() + " is given twice, with different values; leave one out");
             }
         }
     }

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
@@ -238,7 +239,10 @@ public final class ShellSession {
         boolean hasLeftChroot = profile().servers().contains("/") && !servers().contains("/");
         Map<String, String> variables = new HashMap<>();
         variables.put("PADDOCK_SERVERS", servers() + (hasLeftChroot ? "/" : ""));
-        variables.put(Profile.VARIABLE, profile().name());
+        // That shell rejects a profile next to other servers. A read-only one stays, so that it cannot write.
+        variables.put(
+                Profile.VARIABLE,
+                profile().owns(servers()) || profile().isReadOnly() ? profile().name() : "");
         if (profile().hidesAuthVariable()) {
             // Next to these servers, the inherited credentials would pass for theirs.
             variables.put(Profile.AUTH_VARIABLE, "");
@@ -418,6 +422,13 @@ public final class ShellSession {
             ConnectStringParser parsed = new ConnectStringParser(servers);
             if (parsed.getServerAddresses().isEmpty()) {
                 throw ShellFailure.usage("Bad server list '" + servers + "': it names no server");
+            }
+            // ZooKeeper's client would fill in this machine, or the default port, for what an empty variable leaves.
+            if (Stream.of(servers.split("/", 2)[0].split(",", -1))
+                    .map(String::strip)
+                    .anyMatch(server -> server.matches(":\\d*|[^:]*:|.*]:"))) {
+                throw ShellFailure.usage("Bad server list '" + servers
+                        + "': a host or a port is missing; write HOST:PORT, with localhost for this machine");
             }
         } catch (IllegalArgumentException e) {
             throw ShellFailure.usage("Bad server list '" + servers + "': " + e.getMessage());

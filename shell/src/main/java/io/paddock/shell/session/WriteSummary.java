@@ -1,5 +1,6 @@
 package io.paddock.shell.session;
 
+import io.paddock.shell.line.CommandLineText;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -56,11 +57,8 @@ final class WriteSummary {
                 .map(kind -> groups.get(kind).root())
                 .filter(root -> !(root + "/").startsWith("/zookeeper/"))
                 .reduce(WorkingPath::commonAncestor)
-                .map(root -> "restore " + quoted(root) + " --before 0x" + Long.toHexString(firstZxid)
+                .map(root -> "restore " + CommandLineText.quoted(root) + " --before 0x" + Long.toHexString(firstZxid)
+                        + (root.equals("/") ? " --whole-tree" : "")
                         + (groups.containsKey(Write.Kind.ACL) ? " --acls" : ""));
-    }
-
-    private static String quoted(String path) {
-        return path.matches("[\\w/.:@=+,-]+") ? path : "'" + path.replace("'", "'\\''") + "'";
     }
 }

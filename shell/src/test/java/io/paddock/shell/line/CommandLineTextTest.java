@@ -78,6 +78,39 @@ class CommandLineTextTest {
         }
     }
 
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void aQuotedWordMeansTheSameAtThePromptAndInBash() throws IOException {
+        long seed = Long.getLong("paddock.seed", 1);
+        Random random = new Random(seed);
+        String characters = "a/ '\"\\$`;&|<>(){},[]*?!#~=%@-\t\u00a0\u201c";
+        List<String> words = Stream.generate(() -> random.ints(random.nextInt(6), 0, characters.length())
+                        .mapToObj(at -> characters.substring(at, at + 1))
+                        .collect(Collectors.joining()))
+                .limit(2_000)
+                .toList();
+        Path file = Files.write(
+                folder.resolve("script"),
+                words.stream()
+                        .map(word -> "printf '%s\\n' " + CommandLineText.quoted(word))
+                        .toList());
+
+        List<String> inBash = new ProcessBuilder("bash", file.toString())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start()
+                .inputReader(StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+
+        assertThat(inBash).as("seed %d", seed).isEqualTo(words);
+        for (String word : words) {
+            String line = "get " + CommandLineText.quoted(word);
+            assertThat(CommandLineText.commands(line)).containsExactly(line);
+            assertThat(CommandLineText.words(line)).containsExactly("get", word);
+        }
+    }
+
     private static String line(Random random) {
         List<String> pieces = List.of(
                 "a",

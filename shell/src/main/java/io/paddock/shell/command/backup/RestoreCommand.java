@@ -10,6 +10,7 @@ import io.paddock.shell.command.PlanWriter;
 import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.command.SavedSubtree;
 import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
@@ -19,6 +20,7 @@ import io.paddock.shell.provision.DesiredTree;
 import io.paddock.shell.provision.Marker;
 import io.paddock.shell.provision.Markers;
 import io.paddock.shell.provision.Plan;
+import io.paddock.shell.provision.PlanStep;
 import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Restoration;
 import io.paddock.shell.provision.Scope;
@@ -35,7 +37,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -43,8 +47,13 @@ import org.apache.zookeeper.data.ACL;
 /** Brings back a subtree from the past of a server, or from a backup. */
 public final class RestoreCommand implements ShellCommand {
 
-    /** @param root the path at which the znodes were */
-    private record Earlier(DesiredTree tree, String root, Collection<FetchedZnode> znodes) {
+    private static final Pattern SEQUENTIAL = Pattern.compile("\\d{10}$");
+
+    /**
+     * @param root the path at which the znodes were
+     * @param hasAllNumbers whether the tree continues after the sequence numbers that were used since
+     */
+    private record Earlier(DesiredTree tree, String root, Collection<FetchedZnode> znodes, boolean hasAllNumbers) {
 
         Map<String, Long> czxidsAt(String target) {
             return znodes.stream()
@@ -57,8 +66,8 @@ public final class RestoreCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return PlanWriter.options(PastRequest.options(
-                        Syntax.named("restore", "Brings back a subtree as it was earlier, or as a backup has it.")))
+        return PlanWriter.options(PastRequest.options(Slips.wholeTree(
+                        Syntax.named("restore", "Brings back a subtree as it was earlier, or as a backup has it."))))
                 .value("file", "read this backup file instead of the server's past", "--from")
                 .flag("also remove the znodes that were created since", "--prune")
                 .value(Syntax.PATH, "restore to this path instead", "--into")
@@ -66,6 +75,7 @@ public final class RestoreCommand implements ShellCommand {
                 .flag("also restore the ACLs of existing znodes", "--acls")
                 .flag("give returning znodes their users' present passwords", "--new-passwords")
                 .flag(ProvisionOptions.NO_NUMBERS, "--no-numbers")
+                .flag("with --yes: accept that sequence numbers may be used again", "--reuse-numbers")
                 .flag("only print the plan", "--dry-run")
                 .argument(Syntax.PATH, "the root of the subtree")
                 .example("restore /app --at 15m", "asks first, keeps a rollback file")
@@ -90,10 +100,11 @@ public final class RestoreCommand implements ShellCommand {
         Set<Restoration.Option> options = options(call);
         String source = DoubtfulPath.argument(call, 0);
         call.value("--into")
-                .filter(typed -> ProvisionOptions.isPruning(call))
+                .filter(typed -> !call.has("--dry-run"))
                 .ifPresent(typed -> DoubtfulPath.check(call, typed));
         String root =
                 call.value("--into").map(call.session().workingPath()::resolve).orElse(source);
+        Slips.checkRoot(call, source.equals("/") ? source : root);
         ZooKeeper client = call.zooKeeper();
         List<ACL> above = aclAbove(client, root);
         long beginNanos = System.nanoTime();
@@ -116,6 +127,9 @@ public final class RestoreCommand implements ShellCommand {
         if (call.has("--dry-run")) {
             throw ShellFailure.silent(ExitStatus.DIFFERENT);
         }
+        if (!earlier.hasAllNumbers()) {
+            refuseReusedNumbers(call, plan);
+        }
         writer.confirm();
         Map<String, Integer> used = numbersDuringQuestion(call, root, beginNanos);
         if (!used.isEmpty()) {
@@ -123,6 +137,26 @@ public final class RestoreCommand implements ShellCommand {
             apply = writer.prepareRestore(client, scope, plan);
         }
         writer.writeConfirmed(call.session().servers(), scope, plan, apply);
+    }
+
+    /**
+     * A parent that still exists has its own counter. One that returns would repeat the numbers that it gave out after
+     * the backup, which may be fencing tokens. Without {@code --yes}, a person reads the warning before the question.
+     */
+    private static void refuseReusedNumbers(Invocation call, Plan plan) {
+        if (!call.has("--yes")
+                || Stream.of("--reuse-numbers", "--no-numbers", "--into").anyMatch(call::has)) {
+            return;
+        }
+        for (PlanStep step : plan.changes()) {
+            boolean isItem = step.kind() == PlanStep.Kind.CREATE
+                    && SEQUENTIAL.matcher(step.path()).find();
+            if (isItem && !plan.actual().containsKey(ZnodePaths.parent(step.path()))) {
+                throw ShellFailure.refused(ZnodePaths.parent(step.path())
+                        + " would repeat the sequence numbers that it gave out after the backup; nothing was changed."
+                        + " To accept that, add --reuse-numbers");
+            }
+        }
     }
 
     private static void warnOfWriters(Invocation call, String root, int transactions)
@@ -141,7 +175,8 @@ public final class RestoreCommand implements ShellCommand {
             return Map.of();
         }
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - beginNanos) + 1;
-        return numbersSince(call, root, new Moment(Moment.Kind.AGE, seconds), "plan");
+        return numbersSince(call, root, new Moment(Moment.Kind.AGE, seconds), "plan")
+                .highest();
     }
 
     private static Set<Restoration.Option> options(Invocation call) {
@@ -191,7 +226,7 @@ public final class RestoreCommand implements ShellCommand {
         DesiredTree tree = DesiredTree.of(
                         root, Subtree.original(call, past.znodes().values(), ""), past.markers())
                 .withNumbers(root, past.numbers());
-        return new Earlier(tree, root, past.znodes().values());
+        return new Earlier(tree, root, past.znodes().values(), true);
     }
 
     private static Earlier fromBackup(Invocation call, String root) throws KeeperException, InterruptedException {
@@ -209,20 +244,19 @@ public final class RestoreCommand implements ShellCommand {
         DesiredTree tree =
                 DesiredTree.of(savedRoot, Subtree.original(call, saved.znodes(), ""), markers.andAmong(saved.znodes()));
         // By time, because the backup may be from another ensemble.
-        DesiredTree numbered = call.has("--no-numbers")
-                ? tree
-                : tree.withNumbers(
-                        root,
-                        numbersSince(call, root, Moment.ofTime(saved.backup().timeMs() - 1), "backup"));
-        return new Earlier(numbered, savedRoot, saved.znodes());
+        if (call.has("--no-numbers")) {
+            return new Earlier(tree, savedRoot, saved.znodes(), false);
+        }
+        Numbers later = numbersSince(call, root, Moment.ofTime(saved.backup().timeMs() - 1), "backup");
+        return new Earlier(tree.withNumbers(root, later.highest()), savedRoot, saved.znodes(), later.isComplete());
     }
 
     private static void announce(Invocation call, String root, String moment) {
         call.output().remark("Plan for " + root + " as of " + moment + ":");
     }
 
-    /** A backup is also of use where the past is not, so this only warns. */
-    private static Map<String, Integer> numbersSince(Invocation call, String root, Moment saved, String event)
+    /** A backup is also of use where the past is not, so the result may be incomplete. */
+    private static Numbers numbersSince(Invocation call, String root, Moment saved, String event)
             throws KeeperException, InterruptedException {
         String warning = "Warning: sequence numbers that were used after the " + event + " may be used again (";
         try {
@@ -231,10 +265,12 @@ public final class RestoreCommand implements ShellCommand {
             if (!later.status().message().isEmpty()) {
                 call.output().remark(warning + later.status().message() + ")");
             }
-            return later.numbers();
+            return new Numbers(later.numbers(), later.status().message().isEmpty());
         } catch (ShellFailure unavailable) {
             call.output().remark(warning + unavailable.getMessage() + ")");
-            return Map.of();
+            return new Numbers(Map.of(), false);
         }
     }
+
+    private record Numbers(Map<String, Integer> highest, boolean isComplete) {}
 }

@@ -6,6 +6,7 @@ import io.paddock.shell.command.EnsembleServers;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.OperatorRequest;
 import io.paddock.shell.command.ServerReport;
+import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
@@ -102,8 +103,9 @@ final class SnapshotRestore {
         Map<String, String> features = OperatorRequest.features(server.zooKeeper())
                 .orElseThrow(() -> ShellFailure.refused(
                         "Only a running Paddock can restore a backup, and this server is not a Paddock server. For"
-                                + " ZooKeeper, run 'snapshot to-zookeeper " + file.path()
-                                + " FOLDER' and start its servers with that data"));
+                                + " ZooKeeper, start its servers with the data that this command writes: snapshot to-zookeeper "
+                                + CommandLineText.quoted(file.path().toString())
+                                + " FOLDER"));
         if (Integer.parseInt(features.getOrDefault("format", "1")) < FORMAT) {
             throw ShellFailure.refused(
                     "The ensemble still writes the format of an earlier release, which cannot restore a backup:"

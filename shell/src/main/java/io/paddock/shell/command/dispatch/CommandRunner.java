@@ -4,7 +4,6 @@ import io.paddock.shell.command.CommandHost;
 import io.paddock.shell.command.FullDisks;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
-import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.line.ParsedWords;
@@ -176,9 +175,6 @@ public final class CommandRunner {
                 return;
             }
             Invocation call = new Invocation(host, syntax, parsed);
-            if (isWriting(name)) {
-                Slips.checkRepeats(call, syntax.repeatedOptions(rest));
-            }
             MisplacedOption.check(call, rest);
             if (PLANNING.contains(call.name()) && !call.has("--dry-run")) {
                 host.session().writes().requireWritable();

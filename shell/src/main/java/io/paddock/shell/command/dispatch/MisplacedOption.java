@@ -3,6 +3,7 @@ package io.paddock.shell.command.dispatch;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
+import io.paddock.shell.outcome.ShellFailure;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -18,41 +19,36 @@ final class MisplacedOption {
     private static final Pattern OF_THE_SHELL = Pattern.compile(
             "(--?server|--profile|--auth|--operator|-o|--output|--?client-configuration|--connect-timeout|--?timeout"
                     + "|--command|--file|-k|--keep-going|--read-only|--wait-for-connection|-waitforconnection)(?:=.*)?");
-    private static final Pattern WATCH_WORD = Pattern.compile("(?i)true|false|watch|yes|no|on|off|\\d|w");
 
     private MisplacedOption() {}
 
-    /** Asks or warns if the word after {@code -s} seems to name servers. zkCli accepts all of these lines. */
+    /** Fails or asks if the word after {@code -s} seems to name servers. zkCli accepts all of these lines. */
     static void check(Invocation call, List<String> words) {
         Optional<String> next = afterFlag(words).filter(word -> call.has("-s"));
         boolean isAddress = next.filter(ADDRESS.asMatchPredicate()).isPresent();
+        boolean isAfterPath = call.count() > 1
+                && next.equals(Optional.of(call.argument(1)))
+                && words.subList(0, words.indexOf("-s")).contains(call.argument(0));
         String doubt = "-s is an option of " + call.name() + " here, and does not choose the server; put it before "
                 + call.name() + ", or use 'connect'";
-        switch (call.name()) {
+        boolean isDoubtful = switch (call.name()) {
             case "get", "ls", "ls2" -> {
-                boolean isExtra = call.count() > 1
-                        && next.equals(Optional.of(call.argument(1)))
-                        && !WATCH_WORD.matcher(call.argument(1)).matches();
-                if (isExtra
-                        || (isAddress && call.count() > 1 && call.argument(1).startsWith("/"))) {
-                    Slips.askOrWarn(call, doubt, "Read from " + call.session().servers() + "?");
+                if (isAddress && call.count() > 1) {
+                    throw ShellFailure.usage(doubt);
                 }
+                yield false;
             }
-            case "set" -> {
-                if (isAddress && next.equals(Optional.of(call.argument(1)))) {
-                    Slips.askIfAttended(call, doubt + ". Store '" + call.argument(1) + "' in " + call.path(0) + "?");
-                }
-            }
-            case "create" -> {
-                if (isAddress) {
-                    call.output()
-                            .advice("Warning: " + doubt + ". This creates a sequential znode on "
-                                    + call.session().servers());
-                }
-            }
-            default -> {
-                // The other commands reject the additional word.
-            }
+            case "set" -> isAfterPath || isAddress;
+            case "create" -> isAddress;
+            // The other commands reject the additional word.
+            default -> false;
+        };
+        if (isDoubtful) {
+            Slips.askOrFail(
+                    call,
+                    doubt,
+                    "Run " + call.name() + " on " + call.session().servers() + "?",
+                    "nothing was changed. If the word after -s is the data, put -s before the path");
         }
     }
 

@@ -4,6 +4,7 @@ import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PartialWalk;
 import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.command.Table;
@@ -24,7 +25,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
@@ -36,7 +36,8 @@ public final class AclCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return Syntax.named("acl", "Finds, adds, replaces or removes one identity in the ACLs of a subtree.")
+        return Slips.wholeTree(LockOut.option(
+                        Syntax.named("acl", "Finds, adds, replaces or removes one identity in the ACLs of a subtree.")))
                 .value(
                         "secret",
                         "@FILE or env:NAME with the password of the new digest:USER, whose hash the shell computes",
@@ -64,9 +65,8 @@ public final class AclCommand implements ShellCommand {
         String action = call.argument(0);
         check(call, action);
         AclEdit edit = edit(call, action);
-        DigestHashes.warnings(Stream.concat(Stream.of(new ACL(0, edit.old())), edit.added().stream())
-                        .toList())
-                .forEach(call.output()::remark);
+        LockOut.checkHashes(call, edit.added().stream().toList());
+        DigestHashes.warnings(List.of(new ACL(0, edit.old()))).forEach(call.output()::remark);
         String root = DoubtfulPath.argument(call, 1);
         Predicate<String> isWanted = path -> isIncluded(path, action, edit);
         if (action.equals("find")) {
@@ -75,6 +75,7 @@ public final class AclCommand implements ShellCommand {
             walk.finish();
             return;
         }
+        Slips.checkRoot(call, root);
         Collection<FetchedZnode> znodes =
                 Subtree.read(call, call.zooKeeper(), root, Detail.ACL, isWanted).values();
         if (call.has("--password")) {
@@ -204,6 +205,10 @@ public final class AclCommand implements ShellCommand {
         }
         if (call.has("--dry-run")) {
             throw ShellFailure.silent(ExitStatus.DIFFERENT);
+        }
+        if (call.has("--yes") && !call.has(LockOut.OPTION) && !plan.frozen().isEmpty()) {
+            throw ShellFailure.refused("No identity would keep the admin permission on "
+                    + plan.frozen().get(0).path() + "; " + LockOut.REMEDY);
         }
         if (!call.has("--yes") && !call.host().isConfirmed("Apply these changes?")) {
             throw ShellFailure.refused("Cancelled; nothing was changed");

@@ -63,6 +63,13 @@ final class AclPlan {
         return changed.size();
     }
 
+    /** Returns the znodes whose ACL only the super user can change afterwards. */
+    List<FetchedZnode> frozen() {
+        return changed.stream()
+                .filter(znode -> hasAdmin(znode.acl()) && !hasAdmin(edit.applyTo(znode.acl())))
+                .toList();
+    }
+
     void print(Output output) {
         if (output.isJson()) {
             output.json(Json.object(
@@ -71,9 +78,7 @@ final class AclPlan {
             changed.forEach(znode -> print(output, znode));
             output.line(changed.isEmpty() ? "Nothing to do" : "Plan: " + count(size()) + " to change.");
         }
-        List<FetchedZnode> frozen = changed.stream()
-                .filter(znode -> hasAdmin(znode.acl()) && !hasAdmin(edit.applyTo(znode.acl())))
-                .toList();
+        List<FetchedZnode> frozen = frozen();
         if (!frozen.isEmpty()) {
             output.remark("Warning: afterwards only the super user can change " + count(frozen.size())
                     + ", such as that of " + frozen.get(0).path());

@@ -1,5 +1,6 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
@@ -7,7 +8,6 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.tree.AclText;
-import io.paddock.shell.tree.DigestHashes;
 import io.paddock.shell.tree.Parents;
 import java.util.List;
 import java.util.Objects;
@@ -26,7 +26,7 @@ public final class CreateCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return DataArgument.options(Syntax.named("create", "Creates a znode.")
+        return DataArgument.options(LockOut.option(Syntax.named("create", "Creates a znode."))
                         .flag("ephemeral: deleted when this session ends", "-e")
                         .flag("sequential: the server adds a number to the name", "-s")
                         .flag("container: deleted some time after its last child", "-c")
@@ -45,10 +45,11 @@ public final class CreateCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         CreateMode mode = mode(call);
         long ttlMs = ttl(call);
-        String path = mode.isSequential() ? sequentialPath(call) : call.path(0);
-        byte[] data = call.count() > 1 ? DataArgument.read(call, 1) : null;
+        String path = mode.isSequential() ? sequentialPath(call) : DoubtfulPath.argument(call, 0);
+        byte[] data = call.count() > 1 ? EmptyData.readNew(call) : null;
         List<ACL> acl = call.count() > 2 ? AclText.parse(call.argument(2)) : ZooDefs.Ids.OPEN_ACL_UNSAFE;
-        DigestHashes.warnings(acl).forEach(call.output()::remark);
+        LockOut.checkHashes(call, acl);
+        LockOut.checkEntries(call, path, acl);
         if (call.has("-p")) {
             Parents.create(call.zooKeeper(), path, acl);
         }
@@ -70,10 +71,11 @@ public final class CreateCommand implements ShellCommand {
             throw call.usage("-p is not allowed in a transaction: create each parent on its own line");
         }
         CreateMode mode = mode(call);
-        String path = mode.isSequential() ? sequentialPath(call) : call.path(0);
-        byte[] data = call.count() > 1 ? DataArgument.read(call, 1) : null;
+        String path = mode.isSequential() ? sequentialPath(call) : DoubtfulPath.argument(call, 0);
+        byte[] data = call.count() > 1 ? EmptyData.readNew(call) : null;
         List<ACL> acl = call.count() > 2 ? AclText.parse(call.argument(2)) : ZooDefs.Ids.OPEN_ACL_UNSAFE;
-        DigestHashes.warnings(acl).forEach(call.output()::remark);
+        LockOut.checkHashes(call, acl);
+        LockOut.checkEntries(call, path, acl);
         return Op.create(path, data, acl, mode.toFlag(), ttl(call));
     }
 

@@ -1,7 +1,6 @@
 package io.paddock.shell.command.znode;
 
 import io.paddock.shell.command.Invocation;
-import io.paddock.shell.command.Slips;
 
 /** A version after the other arguments, as in older shells: {@code delete /x 3}. */
 final class DeprecatedVersionWord {
@@ -25,7 +24,7 @@ final class DeprecatedVersionWord {
      */
     static int checkSecond(Invocation call, int index, int counting) {
         if (call.count() > index && call.has("-v") && call.intArgument(index, "version") != call.version("-v")) {
-            Slips.askOrWarn(call, "The version is given twice, and only " + counting + " counts", "Continue?");
+            throw call.usage("The version is given twice, with different values; leave one out");
         }
         return counting;
     }

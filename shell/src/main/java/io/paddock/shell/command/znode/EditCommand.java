@@ -5,6 +5,7 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.file.InputFiles;
+import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
@@ -53,7 +55,11 @@ public final class EditCommand implements ShellCommand {
         Stat after;
         try {
             if (changed.isEmpty()) {
-                Slips.askIfAttended(call, "The file is empty. Erase the data of " + path + "?");
+                Slips.askOrFail(
+                        call,
+                        "The file is empty",
+                        "Erase the data of " + path + "?",
+                        "nothing was changed. To erase the data, run: set " + CommandLineText.quoted(path) + " ''");
             }
             after = call.zooKeeper().setData(path, Content.of(changed).bytesOrNull(), stat.getVersion());
         } catch (KeeperException | ShellFailure | InterruptedException e) {
@@ -68,7 +74,11 @@ public final class EditCommand implements ShellCommand {
 
     private static void edit(Invocation call, Path file) throws InterruptedException {
         Map<String, String> environment = call.host().environment();
-        String editor = environment.getOrDefault("VISUAL", environment.getOrDefault("EDITOR", "vi"));
+        String editor = Stream.of("VISUAL", "EDITOR")
+                .map(name -> environment.getOrDefault(name, ""))
+                .filter(value -> !value.isBlank())
+                .findFirst()
+                .orElse("vi");
         // The variable may contain options, so a command line shell has to split it. That shell would end on a Ctrl-C
         // that the editor handles. With the trap it continues, and the editor still gets the signal.
         String line = "trap : INT; " + editor + " \"$1\"";

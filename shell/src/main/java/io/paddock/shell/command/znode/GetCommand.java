@@ -39,7 +39,7 @@ public final class GetCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String path = call.path(0);
-        boolean isWatching = call.has("-w") || DeprecatedWatchWord.isGiven(call, "[-s] [-w]");
+        boolean isWatching = DeprecatedWatchWord.isGiven(call, "[-s] [-w]") || call.has("-w");
         Optional<Moment> at = PastRequest.at(call);
         if (at.isPresent()) {
             FetchedZnode znode = PastSubtree.read(

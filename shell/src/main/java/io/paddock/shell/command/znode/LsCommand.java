@@ -51,7 +51,7 @@ public final class LsCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String path = call.pathOrHere(0);
-        boolean isWatching = call.has("-w") || DeprecatedWatchWord.isGiven(call, "[-s] [-w] [-R]");
+        boolean isWatching = DeprecatedWatchWord.isGiven(call, "[-s] [-w] [-R]") || call.has("-w");
         Optional<Moment> at = PastRequest.at(call);
         if (at.isPresent()) {
             listPast(call, path, at.get());

@@ -11,13 +11,11 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.tree.AclText;
-import io.paddock.shell.tree.DigestHashes;
 import io.paddock.shell.tree.SubtreeReader.Detail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 
@@ -25,7 +23,7 @@ import org.apache.zookeeper.data.Stat;
 public final class SetAclCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
-        return Syntax.named("setAcl", "Sets the ACL of a znode.")
+        return Slips.wholeTree(LockOut.option(Syntax.named("setAcl", "Sets the ACL of a znode.")))
                 .flag("also print the stat", "-s")
                 .value("version", "only if the ACL has this version", "-v")
                 .flag("include all descendants", "-R")
@@ -39,15 +37,11 @@ public final class SetAclCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String path = DoubtfulPath.argument(call, 0);
         List<ACL> acl = AclText.parse(call.argument(1));
-        DigestHashes.warnings(acl).forEach(call.output()::remark);
+        LockOut.checkHashes(call, acl);
         int version = call.version("-v");
-        refuseLockout(call, path, acl);
+        LockOut.checkEntries(call, path, acl);
         if (call.has("-R")) {
-            if (path.equals("/")) {
-                Slips.askIfAttended(
-                        call,
-                        "Replace the ACL of every znode on " + call.session().servers() + "?");
-            }
+            Slips.checkRoot(call, path);
             setSubtree(call, path, acl, version);
             return;
         }
@@ -56,26 +50,6 @@ public final class SetAclCommand implements ShellCommand {
             call.output().json(Json.object("path", Json.string(path)).and("stat", StatText.json(stat)));
         } else if (call.has("-s")) {
             call.output().line(StatText.text(stat));
-        }
-    }
-
-    /** An empty variable in {@code sasl:$USER:$PERMISSIONS} leaves an ACL that only the super user can repair. */
-    private static void refuseLockout(Invocation call, String path, List<ACL> acl) {
-        boolean isEveryEntryVoid = acl.stream()
-                .allMatch(entry -> entry.getPerms() == 0
-                        || (List.of("sasl", "x509").contains(entry.getId().getScheme())
-                                && entry.getId().getId().isEmpty())
-                        || (entry.getId().getScheme().equals("digest")
-                                && entry.getId().getId().startsWith(":")));
-        if (!call.has("-R") && acl.equals(List.of(new ACL(0, ZooDefs.Ids.ANYONE_ID_UNSAFE)))) {
-            Slips.askOrWarn(call, "This ACL closes " + path + " to everybody", "Continue?");
-        } else if (isEveryEntryVoid) {
-            Slips.askOrFail(
-                    call,
-                    "This ACL lacks a user or permissions, so it closes " + path + " to everybody",
-                    "Continue?",
-                    "nothing was changed; to close it on purpose, write world:anyone: without -R"
-                            + (call.has("-R") ? " for each znode, because descendants keep their ACLs" : ""));
         }
     }
 

@@ -43,6 +43,11 @@ public final class SetQuotaCommand implements ShellCommand {
         if (call.zooKeeper().exists(path, false) == null) {
             throw ShellFailure.refused(path + " does not exist.");
         }
+        boolean isIgnored = ServerExtension.ignoresQuotas(call.zooKeeper());
+        if (isIgnored && (call.has("-N") || call.has("-B"))) {
+            throw ShellFailure.refused("These servers enforce no hard limit; nothing was changed. Set enforceQuota=true"
+                    + " on all servers, or use -n or -b for a limit that they only log");
+        }
         QuotaZnodes quota = new QuotaZnodes(call.zooKeeper(), path);
         if (quota.hasLimits()) {
             call.session().writes().undoWith("The quota was " + quota.limitsText() + "; 'setquota' sets it again.");
@@ -58,12 +63,11 @@ public final class SetQuotaCommand implements ShellCommand {
                     .remark("Warning: any client can change this quota, although " + Quotas.quotaZookeeper
                             + " is protected. Give its ACL to the znodes below it with 'setAcl -R'");
         }
-        if (ServerExtension.ignoresQuotas(call.zooKeeper())) {
+        if (isIgnored) {
             call.output()
                     .remark(
                             "Warning: this quota rejects no writes; the servers only log that it is exceeded. To enforce it, "
-                                    + (call.has("-N") || call.has("-B") ? "" : "use -N or -B, and ")
-                                    + "set enforceQuota=true on all servers");
+                                    + "use -N or -B, and set enforceQuota=true on all servers");
         }
         if (call.output().isJson()) {
             call.output().json(Json.object("path", Json.string(path)).and("limits", QuotaZnodes.json(quota.limits())));

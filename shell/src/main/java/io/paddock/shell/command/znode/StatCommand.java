@@ -24,7 +24,7 @@ public final class StatCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String path = call.path(0);
-        boolean isWatching = call.has("-w") || DeprecatedWatchWord.isGiven(call, "[-w]");
+        boolean isWatching = DeprecatedWatchWord.isGiven(call, "[-w]") || call.has("-w");
         Stat stat = call.zooKeeper().exists(path, isWatching);
         if (isWatching) {
             call.session().watching(path, ShellWatchKind.EXISTS);

@@ -3,7 +3,6 @@ package io.paddock.shell.command.znode;
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
-import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.KeeperFailures;
@@ -59,7 +58,9 @@ public final class TxnCommand implements ShellCommand {
             default -> throw call.usage("Expected create, set, delete or check, not '" + words.get(0) + "'");
         };
         Invocation inner = call.part(syntax, words.subList(1, words.size()));
-        Slips.checkRepeats(inner, syntax.repeatedOptions(words.subList(1, words.size())));
+        if (name.equals("set") && inner.has("-s")) {
+            throw inner.usage("-s is not allowed in a transaction, which prints no stat");
+        }
         return switch (name) {
             case "create" -> CreateCommand.op(inner);
             case "set" -> {
