@@ -49,7 +49,7 @@ final class Acls {
     /** Replaces an ACL. A dry run has the same reply, from which a caller learns whether it would lock itself out. */
     static HttpReply put(Exchange exchange) throws Failure, IOException {
         String path = exchange.path(false);
-        JsonFields body = new JsonFields(JsonReader.object(new String(exchange.body(), StandardCharsets.UTF_8)));
+        JsonFields body = exchange.json();
         List<AclEntry> given = entries(exchange, body);
         int version =
                 body.number("version", 0, Integer.MAX_VALUE).map(Long::intValue).orElse(ANY_VERSION);
@@ -89,6 +89,16 @@ final class Acls {
             throw Failure.of(ErrorCode.INVALID_ACL);
         }
         return stored;
+    }
+
+    /** Returns whether the server would store {@code given} as the ACL that it has shown to the caller as {@code current}. */
+    static boolean isSame(Exchange exchange, List<AclEntry> given, List<AclEntry> current) throws Failure {
+        List<AclEntry> wanted = stored(exchange, given).entries();
+        // A caller from which the hashes are hidden must not learn whether it has guessed one.
+        List<AclEntry> comparable = current.stream().anyMatch(Acls::hidesHash)
+                ? wanted.stream().map(Acls::withoutHash).toList()
+                : wanted;
+        return Set.copyOf(comparable).equals(Set.copyOf(current));
     }
 
     static boolean hidesHash(AclEntry entry) {

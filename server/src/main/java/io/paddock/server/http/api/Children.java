@@ -96,7 +96,11 @@ final class Children {
             }
         }
         if (!reads.isEmpty()) {
-            addData(readable, exchange.callAll(reads), isPreview);
+            addData(
+                    readable,
+                    exchange.callAll(reads),
+                    isPreview,
+                    exchange.text(Parameter.ENCODING).orElse("auto"));
         }
         return taken;
     }
@@ -109,7 +113,8 @@ final class Children {
                 exchange.storedStat(ZnodePath.child(path, PastQuery.MARKER)).isPresent());
     }
 
-    private static void addData(List<Map<String, Object>> children, List<Reply> replies, boolean isPreview)
+    private static void addData(
+            List<Map<String, Object>> children, List<Reply> replies, boolean isPreview, String encoding)
             throws IOException {
         for (int i = 0; i < replies.size(); i++) {
             Map<String, Object> child = children.get(i);
@@ -117,7 +122,7 @@ final class Children {
             if (reply.error() == ErrorCode.OK) {
                 Bytes data = isPreview ? start(reply.data()) : reply.data();
                 child.put("stat", Json.stat(reply.stat()));
-                Json.putData(child, data, "auto");
+                Json.putData(child, data, encoding);
             } else {
                 child.put("error", Failure.nameOf(reply.error()));
             }

@@ -8,7 +8,6 @@ import io.paddock.server.client.limit.ClientLimit;
 import io.paddock.server.client.limit.ClientName;
 import io.paddock.server.client.limit.Pace;
 import io.paddock.server.http.transport.HttpReply;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,7 @@ final class ClientLimits {
     }
 
     static HttpReply put(Exchange exchange) throws Failure {
-        JsonFields body = new JsonFields(JsonReader.object(new String(exchange.body(), StandardCharsets.UTF_8)));
+        JsonFields body = exchange.json();
         String client = legal(body.text("client").orElse(""));
         long rate = body.number("rate", 0, ClientLimit.RATE_MAX)
                 .orElseThrow(() -> Failure.badRequest("rate is missing; 0 blocks the client"));

@@ -68,12 +68,12 @@ final class Copies {
         if (copied == 0) {
             throw Failure.badRequest("an ephemeral znode cannot be copied");
         }
-        List<String> warnings = write.run();
+        write.run();
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", to);
         fields.put("copied", copied);
         fields.put("ephemerals", ephemerals);
-        fields.put("warnings", warnings);
+        fields.put("warnings", List.of());
         return Json.reply(201, fields, Map.of("location", ApiNames.ZNODES + ApiNames.encoded(to)));
     }
 

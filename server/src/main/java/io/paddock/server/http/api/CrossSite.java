@@ -1,7 +1,6 @@
 package io.paddock.server.http.api;
 
 import io.paddock.server.http.transport.HttpRequest;
-import java.util.Locale;
 import java.util.Set;
 
 /**
@@ -22,10 +21,7 @@ final class CrossSite {
     private CrossSite() {}
 
     static void check(HttpRequest request) throws Failure {
-        String type = request.header("content-type")
-                .toLowerCase(Locale.ROOT)
-                .replaceFirst(";.*", "")
-                .strip();
+        String type = MediaTypes.typeOf(request.header("content-type"));
         if (request.isFromOtherSite() || !(isFromOwnPage(request) || needsPermission(request, type))) {
             throw new Failure(403, "CrossSite", "requests from pages of other sites are refused");
         }

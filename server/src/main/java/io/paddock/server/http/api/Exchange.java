@@ -62,33 +62,7 @@ final class Exchange implements AutoCloseable {
         this.request = request;
         this.server = server;
         this.key = key;
-        for (String name : request.parameters().keySet()) {
-            if (!accepts(Place.QUERY, name)) {
-                throw Failure.badRequest("unknown parameter " + name);
-            }
-            if (request.parameters().getOrDefault(name, "").isEmpty()) {
-                throw Failure.badRequest(name + " has no value; give it one, or leave it out");
-            }
-        }
-        for (Parameter condition : List.of(Parameter.IF_MATCH, Parameter.IF_NONE_MATCH)) {
-            if (!operation.method().equals("GET")
-                    && has(condition)
-                    && !operation.parameters().contains(condition)) {
-                throw Failure.badRequest("this operation does not support " + condition.text());
-            }
-        }
-        if (operation.body().equals(ApiOperation.Body.NONE) && request.body().length > 0) {
-            throw Failure.badRequest("this operation takes no body");
-        }
-    }
-
-    private boolean accepts(Place place, String name) {
-        return operation.parameters().stream()
-                .anyMatch(known -> known.place() == place && known.text().equals(name));
-    }
-
-    private boolean has(Parameter header) {
-        return !request.header(ApiNames.lower(header.text())).isEmpty();
+        RequestCheck.check(operation, request);
     }
 
     /** Returns the path of the znode. Only for a sequential znode, it may end with a slash. */
@@ -133,32 +107,40 @@ final class Exchange implements AutoCloseable {
         return request.body();
     }
 
-    /** Returns whether the client accepts this type, and names it. */
-    boolean accepts(String contentType) {
-        return request.header("accept").contains(contentType);
+    /** Returns the fields of the JSON object in the body. */
+    JsonFields json() throws Failure {
+        return new JsonFields(JsonReader.object(MediaTypes.textOf(request.body(), request.header("content-type"))));
     }
 
+    /** Returns whether the client asks for raw data instead of JSON. */
+    boolean prefersRaw() {
+        return MediaTypes.prefersRaw(request.header("accept"));
+    }
+
+    /** Returns the value of a parameter, which is never empty. */
     Optional<String> text(Parameter parameter) throws Failure {
         if (!operation.parameters().contains(parameter)) {
             throw new IllegalStateException(operation.name() + " does not list " + parameter);
         }
-        String value = parameter.place() == Place.HEADER
-                ? request.header(ApiNames.lower(parameter.text()))
-                : request.parameters().getOrDefault(parameter.text(), "");
-        if (!value.isEmpty()
-                && !parameter.choices().isEmpty()
-                && !parameter.choices().contains(value)) {
-            throw Failure.badRequest(parameter.text() + " must be one of " + String.join(", ", parameter.choices()));
+        if (parameter.place() != Place.HEADER) {
+            return Optional.ofNullable(request.parameters().get(parameter.text()));
         }
+        // Each character of a header is one of its bytes.
+        byte[] bytes = request.header(ApiNames.lower(parameter.text())).getBytes(StandardCharsets.ISO_8859_1);
+        String value = MediaTypes.decoded(bytes, StandardCharsets.UTF_8)
+                .orElseThrow(() -> Failure.badRequest(parameter.text() + " is not valid UTF-8"));
         return Optional.of(value).filter(text -> !text.isEmpty());
     }
 
     boolean flag(Parameter parameter) throws Failure {
-        return switch (text(parameter).orElse("false")) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw Failure.badRequest(parameter.text() + " must be true or false");
-        };
+        return text(parameter).equals(Optional.of("true"));
+    }
+
+    /** Fails if the request has a parameter that its other parameters leave without a meaning. */
+    void reject(Parameter parameter, String reason) throws Failure {
+        if (text(parameter).isPresent()) {
+            throw Failure.badRequest(parameter.text() + " " + reason);
+        }
     }
 
     /** Returns a whole number, if it is set. */
@@ -390,10 +372,16 @@ final class Exchange implements AutoCloseable {
                 .map(Json::hex);
     }
 
-    /** Fails if an ephemeral would belong to a session that ends soon after the request. */
-    void checkLease(Creation creation) throws Failure {
-        if (creation.mode().isEphemeral()) {
-            lease();
+    /** Fails if an ephemeral would belong to a session that ends soon after the request, or if a TTL would be lost. */
+    void checkKind(Creation creation) throws Failure {
+        if (creation.mode().isEphemeral() && key.lease().isEmpty()) {
+            throw Failure.badRequest("an ephemeral znode needs a lease in the header " + Parameter.LEASE.text());
+        }
+        if (creation.form() == Command.CreateForm.TTL && !server.gate().rules().hasExtendedTypes()) {
+            throw new Failure(
+                    501,
+                    Failure.nameOf(ErrorCode.UNIMPLEMENTED),
+                    "a ttl needs extendedTypesEnabled=true on the server; leave it out to create a znode that lasts");
         }
     }
 

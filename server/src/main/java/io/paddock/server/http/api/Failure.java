@@ -60,6 +60,11 @@ final class Failure extends Exception {
                 : this;
     }
 
+    /** Returns a copy whose message begins with the consequence of this failure. */
+    Failure causing(String consequence) {
+        return new Failure(status, error, consequence + ": " + getMessage(), step);
+    }
+
     /** Returns a copy with another status. */
     Failure withStatus(int other) {
         return new Failure(other, error, getMessage());

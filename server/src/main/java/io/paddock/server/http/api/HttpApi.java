@@ -12,6 +12,7 @@ import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.changes.ChangeFeed;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -108,6 +109,10 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 turns.execute(() -> then.accept(run(route, request, server, key)));
                 return;
             }
+            if (!List.of("GET", "HEAD").contains(request.method())) {
+                throw new Failure(405, "NoOperation", "the only allowed method is GET");
+            }
+            RequestCheck.check(Routes.READ_DOCUMENT, request);
             reply = HttpReply.text(200, "application/json", OpenApi.document(routes.operations()));
         } catch (Failure failure) {
             reply = Json.failure(failure);

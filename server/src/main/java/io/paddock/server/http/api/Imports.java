@@ -1,7 +1,6 @@
 package io.paddock.server.http.api;
 
 import io.paddock.acl.Acl;
-import io.paddock.acl.AclEntry;
 import io.paddock.command.Command;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.request.wire.Call;
@@ -12,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Writes znodes with all the properties that {@link Trees} returns. Owned by the thread that processes the request. */
 final class Imports {
@@ -40,8 +38,13 @@ final class Imports {
                 throw rejected.atStep(number);
             }
         }
+        if (exchange.flag(Parameter.DRY_RUN)) {
+            write.dryRun();
+        } else {
+            write.run();
+        }
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("warnings", exchange.flag(Parameter.DRY_RUN) ? write.dryRun() : write.run());
+        fields.put("warnings", List.of());
         fields.put("unchanged", unchanged);
         return Json.reply(200, fields, Map.of());
     }
@@ -88,13 +91,10 @@ final class Imports {
     }
 
     private void changeAcl(int number, Command.SetAcl change) throws Failure, IOException {
-        List<AclEntry> wanted = Acls.stored(exchange, change.acl()).entries();
-        List<AclEntry> current = exchange.call(new Call.GetAcl(change.path())).acl();
-        // A caller from which the hashes are hidden must not learn whether it has guessed one.
-        List<AclEntry> comparable = current.stream().anyMatch(Acls::hidesHash)
-                ? wanted.stream().map(Acls::withoutHash).toList()
-                : wanted;
-        if (Set.copyOf(comparable).equals(Set.copyOf(current))) {
+        if (Acls.isSame(
+                exchange,
+                change.acl(),
+                exchange.call(new Call.GetAcl(change.path())).acl())) {
             unchanged.add(number);
         } else {
             Acls.checkChange(exchange, change.path(), change.version());

@@ -7,8 +7,6 @@ import io.paddock.server.request.wire.ClientStat;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeOwner;
 import io.paddock.tree.ZnodeStat;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;
@@ -144,11 +142,12 @@ final class Json {
     /**
      * Adds the data of a znode and its encoding.
      *
-     * @param encoding auto or base64
+     * @param encoding base64, or any other choice for text where that is possible
      */
     static void putData(Map<String, Object> fields, Bytes data, String encoding) {
-        Optional<String> text =
-                encoding.equals("base64") || isMostlyEscaped(data) ? Optional.empty() : text(data.array());
+        Optional<String> text = encoding.equals("base64") || isMostlyEscaped(data)
+                ? Optional.empty()
+                : MediaTypes.decoded(data.array(), StandardCharsets.UTF_8);
         if (data.isNull()) {
             fields.put("data", null);
         } else {
@@ -167,16 +166,5 @@ final class Json {
             controls += Character.isISOControl(next) && !Character.isWhitespace(next) ? 1 : 0;
         }
         return controls > data.length() / CONTROLS_SHARE;
-    }
-
-    private static Optional<String> text(byte[] data) {
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(data))
-                    .toString());
-        } catch (CharacterCodingException binary) {
-            return Optional.empty();
-        }
     }
 }

@@ -20,7 +20,8 @@ final class JsonFields {
     private <T> Optional<T> value(String name, Class<T> type, String expected) throws Failure {
         unread.remove(name);
         Object value = fields.get(name);
-        if (value != null && !type.isInstance(value)) {
+        // A script's missing value often arrives as null. Taking it for absent would drop a version or an ACL.
+        if (fields.containsKey(name) && !type.isInstance(value)) {
             throw Failure.badRequest(name + " must be " + expected);
         }
         return Optional.ofNullable(type.cast(value));
@@ -31,8 +32,19 @@ final class JsonFields {
         return fields.containsKey(name);
     }
 
+    /** Returns whether a field is null. Only a caller that asks this accepts null. */
+    boolean isNull(String name) {
+        unread.remove(name);
+        return fields.containsKey(name) && fields.get(name) == null;
+    }
+
     Optional<String> text(String name) throws Failure {
-        return value(name, String.class, "a string");
+        Optional<String> text = value(name, String.class, "a string");
+        if (text.isPresent()
+                && text.get().codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+            throw Failure.badRequest(name + " has half of a surrogate pair, which UTF-8 cannot store");
+        }
+        return text;
     }
 
     boolean flag(String name) throws Failure {

@@ -2,7 +2,7 @@ package io.paddock.server.http.api;
 
 import java.util.List;
 
-/** The parameters of all operations. Each operation lists those that it accepts, and refuses others. */
+/** The parameters of all operations. Each operation lists those that it accepts, and {@link RequestCheck} rejects others. */
 enum Parameter {
     PATH(Place.PATH, "path", Type.TEXT, "The path of the znode without the first slash, percent-encoded."),
     SESSION(Place.PATH, "session", Type.TEXT, "The id of the session, such as 0x100000a1b2c0003."),
@@ -16,7 +16,7 @@ enum Parameter {
             Place.QUERY,
             "encoding",
             List.of("auto", "base64", "none"),
-            "How data is returned. The default is text if it is valid UTF-8, otherwise base64."),
+            "How data is returned. The default is text if it is valid UTF-8, otherwise base64. none leaves out the data, except that of children."),
     CHILDREN(
             Place.QUERY,
             "children",
@@ -96,7 +96,8 @@ enum Parameter {
             Place.HEADER,
             "Paddock-Acl",
             Type.TEXT,
-            "The ACL of a new znode, such as auth::cdrwa,world:anyone:r. The default is world:anyone:cdrwa.");
+            "The ACL of a new znode, such as auth::cdrwa,world:anyone:r. The default is world:anyone:cdrwa. An existing"
+                    + " znode must have this ACL already.");
 
     /** Where a request has the parameter. */
     enum Place {

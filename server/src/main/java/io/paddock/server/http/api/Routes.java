@@ -10,6 +10,16 @@ final class Routes {
     /** The path of the description, which is the only one without a login. */
     static final String DOCUMENT = "/v1/openapi.json";
 
+    /** Declares what a request for the description may contain. */
+    static final ApiOperation READ_DOCUMENT = new ApiOperation(
+            "GET",
+            DOCUMENT,
+            "readDocument",
+            "Returns the description of all other operations.",
+            List.of(),
+            ApiOperation.Body.NONE,
+            Replies.bytes(ApiNames.JSON, "An OpenAPI document."));
+
     private static final String LEASES = "/v1/leases";
     private static final String ACLS = "/v1/acls/{path}";
 
@@ -65,6 +75,7 @@ final class Routes {
                                         Parameter.LIMIT,
                                         Parameter.AFTER,
                                         Parameter.LINEARIZABLE,
+                                        Parameter.IF_MATCH,
                                         Parameter.LEASE),
                                 ApiOperation.Body.NONE,
                                 Replies.json(200, "Znode", "With Accept: application/octet-stream, only the data.")
@@ -152,10 +163,7 @@ final class Routes {
                         "Creates a copy of a znode with its ACL, kind and next sequence number, and on request of its descendants. Leaves out ephemerals.",
                         List.of(Parameter.PATH, Parameter.FROM, Parameter.RECURSIVE, Parameter.LEASE),
                         ApiOperation.Body.NONE,
-                        Replies.json(
-                                201,
-                                "Copied",
-                                "The number of copied znodes and of ephemerals, and the properties that the copy lacks.")),
+                        Replies.json(201, "Copied", "The number of copied znodes and of ephemerals.")),
                 Copies::copy));
     }
 
@@ -244,7 +252,7 @@ final class Routes {
                         "Writes znodes in one transaction, and then their sequence numbers and ACLs.",
                         List.of(Parameter.DRY_RUN, Parameter.LEASE),
                         ApiOperation.Body.json("Import", "An object with a list of steps."),
-                        Replies.json(200, "Imported", "The properties that the znodes lack.")),
+                        Replies.json(200, "Imported", "The steps that had nothing to change.")),
                 Imports::run));
     }
 

@@ -53,15 +53,15 @@ final class SequenceNumbers {
     }
 
     /**
-     * Plans to raise the number of a znode. Returns a warning instead if that is impossible.
+     * Plans to raise the number of a znode. Fails if that is impossible.
      *
      * @param permissions those of the caller on the znode
      */
-    Optional<String> plan(String path, int current, int wanted, int permissions) {
+    void plan(String path, int current, int wanted, int permissions) throws Failure {
         // The counter overflows like an int.
         long count = Integer.toUnsignedLong(wanted) - Integer.toUnsignedLong(current);
         if (count <= 0) {
-            return Optional.empty();
+            return;
         }
         if (wanted > 0
                 && (permissions & Permission.CREATE) != 0
@@ -71,18 +71,18 @@ final class SequenceNumbers {
                     Bytes.of(Integer.toString(wanted).getBytes(StandardCharsets.UTF_8)),
                     -1));
             raised.add(path);
-            return Optional.empty();
+            return;
         }
         if ((permissions & PERMISSIONS) != PERMISSIONS) {
-            return Optional.of(warning(path, "you may not create and delete its children"));
+            throw outOfReach(403, ErrorCode.NO_AUTH, path, "you may not create and delete its children");
         }
         if (numbers + count > NUMBERS_MAX || bytes + count * pairBytes(path) > BYTES_MAX) {
-            return Optional.of(warning(path, wanted + " takes too many writes for one request; use the shell"));
+            throw outOfReach(
+                    Failure.CONFLICT, ErrorCode.BAD_ARGUMENTS, path, wanted + " takes too many writes for one request");
         }
         numbers += count;
         bytes += count * pairBytes(path);
         missing.put(path, count);
-        return Optional.empty();
     }
 
     /** Returns the permissions that the caller needs on a znode for its number. */
@@ -95,17 +95,17 @@ final class SequenceNumbers {
         return raises;
     }
 
-    /** Raises the other planned numbers. Returns a warning for each znode at which that has failed. */
-    List<String> useUp() throws IOException {
-        List<String> warnings = new ArrayList<>();
+    /** Raises the other planned numbers. Returns a failure for each znode at which that has failed. */
+    List<Failure> useUp() throws IOException {
+        List<Failure> failures = new ArrayList<>();
         for (Map.Entry<String, Long> parent : missing.entrySet()) {
             try {
                 useUp(parent.getKey(), parent.getValue());
             } catch (Failure failed) {
-                warnings.add(warning(parent.getKey(), failed.getMessage()));
+                failures.add(failed.causing("the next sequence number of " + parent.getKey() + " was not raised"));
             }
         }
-        return warnings;
+        return failures;
     }
 
     private void useUp(String parent, long count) throws Failure, IOException {
@@ -135,7 +135,11 @@ final class SequenceNumbers {
         return PAIR_BYTES + 2 * temporaryChild(parent).getBytes(StandardCharsets.UTF_8).length;
     }
 
-    private static String warning(String path, String reason) {
-        return "The next sequence number of " + path + " is not kept: " + reason + ".";
+    private static Failure outOfReach(int status, ErrorCode error, String path, String reason) {
+        return new Failure(
+                status,
+                Failure.nameOf(error),
+                "cannot raise the next sequence number of " + path + ": " + reason
+                        + "; import the znode without its number, or copy it with the shell");
     }
 }

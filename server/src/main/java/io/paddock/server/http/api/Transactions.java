@@ -38,7 +38,7 @@ final class Transactions {
 
     /** Returns the steps in the body of a request. */
     static List<?> steps(Exchange exchange) throws Failure {
-        JsonFields body = new JsonFields(JsonReader.object(new String(exchange.body(), StandardCharsets.UTF_8)));
+        JsonFields body = exchange.json();
         List<?> steps = body.list("steps");
         body.end();
         if (steps.isEmpty() || steps.size() > STEPS_MAX) {
@@ -64,7 +64,7 @@ final class Transactions {
                     fields.flag("ephemeral"),
                     fields.number("ttl", 1, Long.MAX_VALUE),
                     fields.text("acl")));
-            exchange.checkLease(creation);
+            exchange.checkKind(creation);
             return creation.command(Exchange.legal(create.get(), isSequential), data(fields));
         }
         Optional<String> set = fields.text("set");
@@ -90,14 +90,15 @@ final class Transactions {
 
     /** A step without the field has empty data. */
     static Bytes data(JsonFields fields) throws Failure {
-        String data = fields.text("data").orElse("");
+        boolean isNull = fields.isNull("data");
+        String data = isNull ? "" : fields.text("data").orElse("");
         String encoding = fields.text("encoding").orElse("text");
         Bytes bytes = switch (encoding) {
             case "text" -> Bytes.of(data.getBytes(StandardCharsets.UTF_8));
             case "base64" -> decoded(data);
             default -> throw Failure.badRequest("encoding must be text or base64");
         };
-        return fields.has("data") && fields.text("data").isEmpty() ? Bytes.NULL : bytes;
+        return isNull ? Bytes.NULL : bytes;
     }
 
     private static Bytes decoded(String data) throws Failure {

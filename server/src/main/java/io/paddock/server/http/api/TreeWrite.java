@@ -7,13 +7,11 @@ import io.paddock.acl.AclFixup;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Permission;
 import io.paddock.command.Command;
-import io.paddock.command.Command.CreateForm;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.Reply;
 import io.paddock.tree.Bytes;
-import io.paddock.tree.ZnodeOwner;
 import io.paddock.tree.ZnodeStat;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,7 +45,6 @@ final class TreeWrite {
     private final Map<String, Integer> nextSequences = new LinkedHashMap<>();
     private final Map<String, Integer> newChildren = new HashMap<>();
     private final Set<String> created = new HashSet<>();
-    private final List<String> warnings = new ArrayList<>();
 
     /** @param number the position in the request, which a failure names */
     private record Step(int number, Command command) {}
@@ -57,14 +54,9 @@ final class TreeWrite {
     }
 
     /** Adds a creation to the transaction. Parents come before their children. */
-    void create(int number, String path, Bytes data, Creation creation) {
-        Creation possible = creation;
-        if (creation.form() == CreateForm.TTL
-                && !exchange.server().gate().rules().hasExtendedTypes()) {
-            warnings.add("The TTL of " + path + " is not kept: the server needs extendedTypesEnabled=true.");
-            possible = Creation.like(ZnodeOwner.PERSISTENT, creation.acl());
-        }
-        add(number, possible.command(path, data));
+    void create(int number, String path, Bytes data, Creation creation) throws Failure {
+        exchange.checkKind(creation);
+        add(number, creation.command(path, data));
         created.add(path);
         newChildren.merge(ZnodePath.parentOf(path), 1, Integer::sum);
     }
@@ -84,30 +76,31 @@ final class TreeWrite {
         nextSequences.put(path, nextSequence);
     }
 
-    /** Changes nothing, but fails as {@link #run} would. Returns a sentence for each property that it would lose. */
-    List<String> dryRun() throws Failure, IOException {
+    /** Changes nothing, but fails as {@link #run} would. */
+    void dryRun() throws Failure, IOException {
         List<Command> commands = transaction(sequenceNumbers());
         int count = commands.size();
         commands.add(ALWAYS_FAILS);
         execute(commands, count);
-        return warnings;
     }
 
-    /** Writes everything. Returns a sentence for each property that it has lost. */
-    List<String> run() throws Failure, IOException {
+    /** Writes everything, or fails. A failure after the transaction says what is missing. */
+    void run() throws Failure, IOException {
         SequenceNumbers numbers = sequenceNumbers();
         List<Command> commands = transaction(numbers);
         execute(commands, commands.size());
-        warnings.addAll(numbers.useUp());
-        try {
-            changeAcls();
-        } catch (Failure lost) {
+        List<Failure> failures = new ArrayList<>(numbers.useUp());
+        failures.addAll(changeAcls());
+        if (!failures.isEmpty()) {
+            Failure first = failures.get(0);
             throw new Failure(
-                    lost.status(),
-                    lost.error(),
-                    "the znodes were written, but not all have their ACLs: " + lost.getMessage());
+                    first.status(),
+                    first.error(),
+                    "the znodes were written, but "
+                            + String.join(
+                                    "; ",
+                                    failures.stream().map(Failure::getMessage).toList()));
         }
-        return warnings;
     }
 
     private SequenceNumbers sequenceNumbers() throws Failure {
@@ -120,8 +113,7 @@ final class TreeWrite {
                     : exchange.storedStat(path).map(ZnodeStat::childCreates).orElse(0);
             int permissions =
                     isNew ? Permission.ALL : exchange.permissions(path).orElse(0);
-            numbers.plan(path, before + newChildren.getOrDefault(path, 0), wanted.getValue(), permissions)
-                    .ifPresent(warnings::add);
+            numbers.plan(path, before + newChildren.getOrDefault(path, 0), wanted.getValue(), permissions);
         }
         return numbers;
     }
@@ -165,14 +157,21 @@ final class TreeWrite {
         }
     }
 
-    private void changeAcls() throws Failure {
-        List<Reply> replies =
-                exchange.callAll(aclChanges.stream().<Call>map(Call.Write::new).toList());
+    private List<Failure> changeAcls() {
+        List<Reply> replies;
+        try {
+            replies = exchange.callAll(
+                    aclChanges.stream().<Call>map(Call.Write::new).toList());
+        } catch (Failure lost) {
+            return List.of(lost.causing("not all have their ACLs"));
+        }
+        List<Failure> failures = new ArrayList<>();
         for (int i = 0; i < replies.size(); i++) {
             if (replies.get(i).error() != ErrorCode.OK) {
-                warnings.add("The ACL of " + aclChanges.get(i).path() + " was not set: "
-                        + Failure.of(replies.get(i).error()).getMessage() + ".");
+                failures.add(Failure.of(replies.get(i).error())
+                        .causing("the ACL of " + aclChanges.get(i).path() + " was not set"));
             }
         }
+        return failures;
     }
 }

@@ -31,7 +31,8 @@ final class ZnodeSchemas {
     private static final Schema KIND = oneOf("persistent", "container", "ttl", "ephemeral");
     private static final Schema TTL = LONG.meaning("The time to live in ms, for the kind ttl.");
     private static final Schema NEXT_SEQUENCE = INT.meaning("The number of the next sequential child.");
-    private static final Schema WARNINGS = listOf(TEXT).meaning("A sentence for each property that is not kept.");
+    private static final Schema WARNINGS =
+            listOf(TEXT).meaning("Always empty, because the loss of a property is an error.");
 
     private ZnodeSchemas() {}
 

@@ -8,6 +8,9 @@ import io.paddock.server.request.wire.ClientStat;
 import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.request.wire.Reply;
 import io.paddock.tree.Bytes;
+import io.paddock.tree.CreateMode;
+import io.paddock.tree.ZnodeOwner;
+import io.paddock.tree.ZnodeStat;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,17 +35,28 @@ final class Znodes {
         String path = exchange.path(false);
         String encoding = exchange.text(Parameter.ENCODING).orElse("auto");
         Optional<String> details = exchange.text(Parameter.CHILDREN);
-        boolean isRaw = exchange.accepts(ApiNames.RAW);
+        boolean isRaw = exchange.prefersRaw();
         boolean hasData = isRaw || !encoding.equals("none");
         if (isRaw && details.isPresent()) {
             throw Failure.badRequest("raw data has no children: accept application/json");
         }
+        if (isRaw) {
+            exchange.reject(Parameter.ENCODING, "does not apply to raw data: accept application/json");
+        }
+        if (details.isEmpty()) {
+            exchange.reject(Parameter.LIMIT, "needs the parameter children");
+            exchange.reject(Parameter.AFTER, "needs the parameter children");
+        }
+        int version = version(exchange.text(Parameter.IF_MATCH).orElse("*"));
         if (exchange.flag(Parameter.LINEARIZABLE)) {
             exchange.call(new Call.Sync(Bytes.EMPTY));
         }
         Reply reply = exchange.call(hasData ? new Call.GetData(path, false) : new Call.Exists(path, false));
         Bytes data = hasData ? reply.data() : Bytes.NULL;
         ClientStat stat = reply.stat();
+        if (version != ANY_VERSION && version != stat.version()) {
+            throw Failure.of(ErrorCode.BAD_VERSION);
+        }
         if (isRaw) {
             return Json.raw(data, stat);
         }
@@ -74,6 +88,7 @@ final class Znodes {
             return created(create(exchange, path, false), Failure.PRECONDITION_FAILED);
         }
         if (match.isPresent()) {
+            checkExisting(exchange, path);
             Reply reply = exchange.call(set(exchange, path, version(match.get())));
             return changed(path, reply.stat());
         }
@@ -82,6 +97,9 @@ final class Znodes {
                     .get(0)
                     .error();
             boolean isMissing = found == ErrorCode.NO_NODE;
+            if (!isMissing) {
+                checkExisting(exchange, path);
+            }
             Reply reply = isMissing
                     ? create(exchange, path, false)
                     : exchange.callAll(List.of(set(exchange, path, ANY_VERSION)))
@@ -94,6 +112,42 @@ final class Znodes {
                 return changed(path, reply.stat());
             }
         }
+    }
+
+    /**
+     * Fails if a request describes another kind or ACL than the znode has, because setting the data changes neither. A znode
+     * that has vanished passes, so that the write reports it.
+     */
+    private static void checkExisting(Exchange exchange, String path) throws Failure, IOException {
+        Creation wanted = creation(exchange, false);
+        Optional<Long> owner = exchange.storedStat(path).map(ZnodeStat::owner);
+        if (wanted.mode() != CreateMode.PERSISTENT && owner.isPresent() && owner.get() != ownerOf(exchange, wanted)) {
+            throw new Failure(
+                    Failure.CONFLICT,
+                    Failure.nameOf(ErrorCode.NODE_EXISTS),
+                    "the znode exists with another kind or lease than ephemeral, container or ttl asks for; delete it"
+                            + " first, or leave the parameter out");
+        }
+        if (exchange.text(Parameter.ACL).isEmpty()) {
+            return;
+        }
+        Reply current = exchange.callAll(List.of(new Call.GetAcl(path))).get(0);
+        if (current.error() != ErrorCode.NO_NODE
+                && (current.error() != ErrorCode.OK || !Acls.isSame(exchange, wanted.acl(), current.acl()))) {
+            throw new Failure(
+                    Failure.CONFLICT,
+                    Failure.nameOf(ErrorCode.NODE_EXISTS),
+                    "the znode exists with another ACL than Paddock-Acl, or with one that you may not read; change it"
+                            + " with PUT /v1/acls, or leave the header out");
+        }
+    }
+
+    /** Returns the {@link ZnodeOwner} of a new znode that is not persistent. */
+    private static long ownerOf(Exchange exchange, Creation creation) throws Failure {
+        if (creation.mode().isEphemeral()) {
+            return exchange.lease().session();
+        }
+        return creation.mode() == CreateMode.CONTAINER ? ZnodeOwner.CONTAINER : ZnodeOwner.ofTtl(creation.ttlMs());
     }
 
     /** Creates a znode. */
@@ -153,15 +207,20 @@ final class Znodes {
         throw Failure.badRequest("If-Match must be a version in quotes, such as \"3\", or *");
     }
 
-    /** Creates a znode, and its missing parents if requested. */
-    private static Reply create(Exchange exchange, String path, boolean isSequential) throws Failure {
+    private static Creation creation(Exchange exchange, boolean isSequential) throws Failure {
         Creation creation = Creation.of(new Creation.Options(
                 isSequential,
                 exchange.flag(Parameter.CONTAINER),
                 exchange.flag(Parameter.EPHEMERAL),
                 exchange.number(Parameter.TTL, 1, Long.MAX_VALUE),
                 exchange.text(Parameter.ACL)));
-        exchange.checkLease(creation);
+        exchange.checkKind(creation);
+        return creation;
+    }
+
+    /** Creates a znode, and its missing parents if requested. */
+    private static Reply create(Exchange exchange, String path, boolean isSequential) throws Failure {
+        Creation creation = creation(exchange, isSequential);
         List<Call> calls = new ArrayList<>();
         if (exchange.flag(Parameter.PARENTS)) {
             for (String parent : missingParents(exchange, path)) {

@@ -18,13 +18,16 @@ import io.netty.handler.timeout.IdleStateEvent;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
@@ -50,6 +53,11 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
 
     private static final HttpReply BADLY_ENCODED = HttpReply.error(
             400, "BadArguments", "the URL has a % without two hexadecimal digits; write a percent sign as %25");
+
+    /** Several lines of one of these headers form one list. */
+    private static final Set<String> LISTS = Set.of("accept", "content-encoding", "transfer-encoding");
+
+    private static final Pattern NOT_ASCII = Pattern.compile("[\\x80-\\xff]");
 
     /** The address of a client without a socket, as in tests. */
     private static final InetSocketAddress NOWHERE = new InetSocketAddress(0);
@@ -101,12 +109,24 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
     }
 
     private static HttpRequest whole(ChannelPipeline connection, FullHttpRequest request) {
-        QueryStringDecoder uri = new QueryStringDecoder(request.uri());
+        QueryStringDecoder uri =
+                QueryStringDecoder.builder().semicolonIsNormalChar(true).build(escaped(request.uri()));
+        HttpRequest.Repeated repeated = new HttpRequest.Repeated(new HashSet<>(), new HashSet<>());
         Map<String, String> parameters = new LinkedHashMap<>();
-        uri.parameters().forEach((name, values) -> parameters.put(name, values.get(0)));
+        uri.parameters().forEach((name, values) -> {
+            parameters.put(name, values.get(0));
+            if (values.size() > 1) {
+                repeated.parameters().add(name);
+            }
+        });
         Map<String, String> headers = new HashMap<>();
-        request.headers()
-                .forEach(header -> headers.putIfAbsent(header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
+        for (Map.Entry<String, String> header : request.headers()) {
+            String name = header.getKey().toLowerCase(Locale.ROOT);
+            if (headers.containsKey(name)) {
+                repeated.headers().add(name);
+            }
+            headers.merge(name, header.getValue(), (first, next) -> LISTS.contains(name) ? first + "," + next : first);
+        }
         if (request.protocolVersion().equals(HttpVersion.HTTP_1_0)) {
             // The only sign of nginx with its default settings.
             headers.putIfAbsent("via", "1.0 unknown");
@@ -117,11 +137,19 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
                 uri.path(),
                 parameters,
                 headers,
+                repeated,
                 ByteBufUtil.getBytes(request.content()),
                 connection.channel().remoteAddress() instanceof InetSocketAddress address ? address : NOWHERE,
                 tls.isPresent(),
                 tls.flatMap(handler -> certificate(handler.engine())),
                 BodyStreamer.bodyOf(request));
+    }
+
+    /** Some clients send UTF-8 without percent-encoding it. Netty has made a character of each of those bytes. */
+    private static String escaped(String uri) {
+        return NOT_ASCII
+                .matcher(uri)
+                .replaceAll(one -> "%" + Integer.toHexString(one.group().charAt(0)));
     }
 
     private static Optional<X509Certificate> certificate(SSLEngine engine) {

@@ -5,6 +5,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A whole request.
@@ -12,7 +13,8 @@ import java.util.Optional;
  * @param method in upper case
  * @param path without percent-encoding
  * @param parameters the first value of each parameter of the query
- * @param headers the first value of each header, by name in lower case
+ * @param headers the first value of each header, or all values of one that is a list, by name in lower case
+ * @param repeated the parameters and headers that the request has more than once
  * @param body the decoded body, which may be empty; not copied
  * @param client the other end of the connection
  * @param isSecure whether the connection uses TLS
@@ -25,12 +27,16 @@ public record HttpRequest(
         String path,
         Map<String, String> parameters,
         Map<String, String> headers,
+        Repeated repeated,
         byte[] body,
         InetSocketAddress client,
         boolean isSecure,
         Optional<X509Certificate> certificate,
         Optional<StreamedBody> streamedBody) {
-    /** Creates a request whose body has arrived. */
+    /** Names of parameters, and of headers in lower case. */
+    public record Repeated(Set<String> parameters, Set<String> headers) {}
+
+    /** Creates a request whose body has arrived, and which repeats nothing. */
     public HttpRequest(
             String method,
             String path,
@@ -40,7 +46,17 @@ public record HttpRequest(
             InetSocketAddress client,
             boolean isSecure,
             Optional<X509Certificate> certificate) {
-        this(method, path, parameters, headers, body, client, isSecure, certificate, Optional.empty());
+        this(
+                method,
+                path,
+                parameters,
+                headers,
+                new Repeated(Set.of(), Set.of()),
+                body,
+                client,
+                isSecure,
+                certificate,
+                Optional.empty());
     }
 
     /** Returns a header, or an empty text if there is none. */

@@ -172,13 +172,28 @@ class TreeRoutesTest {
                 .contains("n0200000000");
     }
 
-    @Test
-    void aDryRunChangesNothingAndNamesANumberThatIsOutOfReach() throws Exception {
-        HttpResponse<String> reply =
-                sendJson("POST /imports?dryRun=true", "{'steps': [{'create': '/dry', 'nextSequence': -2000000000}]}");
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void anImportFailsIfItWouldLoseASequenceNumber(boolean isDryRun) throws Exception {
+        HttpResponse<String> reply = sendJson(
+                "POST /imports?dryRun=" + isDryRun, "{'steps': [{'create': '/dry', 'nextSequence': -2000000000}]}");
 
-        assertThat(reply.body()).contains("The next sequence number of /dry is not kept");
+        assertThat(reply.statusCode()).isEqualTo(409);
+        assertThat(reply.body()).contains("the next sequence number of /dry");
         assertThat(server.send("GET /znodes/dry", "").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aTtlThatTheServerCannotKeepChangesNothing(@TempDir Path other) throws Exception {
+        try (ApiServer off = ApiServer.with(other, "extendedTypesEnabled=false")) {
+            String steps = "{\"steps\": [{\"create\": \"/brief\", \"kind\": \"ttl\", \"ttl\": 60000}]}";
+
+            assertThat(List.of(
+                            off.send("POST /imports", steps),
+                            off.send("POST /znodes/brief/a?parents=true&ttl=60000", "")))
+                    .allSatisfy(reply -> assertThat(reply.body()).contains("Unimplemented", "extendedTypesEnabled"));
+            assertThat(off.send("GET /znodes/brief", "").statusCode()).isEqualTo(404);
+        }
     }
 
     @ParameterizedTest
