@@ -119,7 +119,7 @@ function entryRow(entry, remove) {
       if (scheme.value !== 'digest') {
         return {...common, id: schemes[scheme.value].id ?? id.value.trim()};
       }
-      return password.value === '' ? {...common, id: entry.id} : {...common, id: id.value, password: password.value};
+      return password.value === '' ? {...common, id: entry.id} : {...common, id: id.value.trim(), password: password.value};
     },
   };
 }

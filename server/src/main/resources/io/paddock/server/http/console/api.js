@@ -61,6 +61,10 @@ function authorization(text) {
  * @param {{body?: BodyInit, json?: object, headers?: object, signal?: AbortSignal, as?: string, isFile?: boolean, isSlow?: boolean}} options
  */
 async function send(method, path, {body, json, headers = {}, signal, as = credentials, isFile = false, isSlow = isFile} = {}) {
+  // A browser would resolve these names, and send the request to another znode.
+  if (/\/\.\.?(?:\/|$)/.test(path.split('?')[0])) {
+    throw new Failure('A znode cannot be named “.” or “..”.');
+  }
   const signals = [signal, !isSlow && AbortSignal.timeout(TIMEOUT_MS)].filter(each => each);
   const type = json === undefined ? 'application/octet-stream' : 'application/json';
   try {

@@ -1,14 +1,13 @@
 import {read, znode} from './api.js';
 import {CodeField} from './code.js';
-import {field, notify, openDialog, report} from './dialog.js';
+import {field, notify, openDialog} from './dialog.js';
 import {element, fill} from './dom.js';
 import {Failure, messageOf} from './failure.js';
 import {ownerWarning} from './owner-warning.js';
 import {childOf, encoded, nameOf, parentOf} from './paths.js';
 
-/** The API deletes and copies up to so many znodes at once. */
+/** The API deletes up to so many znodes at once. */
 export const DELETED_MAX = 10_000;
-const COPIED_MAX = 1000;
 
 const HOUR_MS = 3_600_000;
 
@@ -28,8 +27,13 @@ const ACLS = {
 
 const options = texts => Object.entries(texts).map(([value, text]) => element('option', {value}, text));
 
-/** Creates a child. `done` gets its path. */
-export async function openCreation(parent, done) {
+/**
+ * Creates a child. `done` gets its path.
+ *
+ * @param parentAcl A child inherits no ACL, so below a protected parent the user must choose one.
+ */
+export async function openCreation(parent, parentAcl, done) {
+  const isOpen = parentAcl.some(({scheme, permissions}) => scheme === 'world' && permissions.includes('r') && permissions.includes('w'));
   const path = element('input', {name: 'path', autofocus: true, autocomplete: 'off', spellcheck: 'false', oninput: () => data.check()});
   const data = await CodeField.create('', () => path.value);
   const ttl = field('Time to live in ms', element('input', {name: 'ttl', type: 'number', min: '1', value: String(HOUR_MS)}));
@@ -45,7 +49,7 @@ export async function openCreation(parent, done) {
       element('div.field', {}, element('span', {}, 'Data'), data.place),
       field('Kind', kind),
       ttl,
-      field('Access', element('select', {name: 'acl'}, ...options(ACLS))),
+      field('Access', element('select', {name: 'acl', required: true}, ...options(isOpen ? ACLS : {'': 'Choose: the parent’s ACL does not protect a child', ...ACLS}))),
     ],
     action: 'Create',
     hasDraft: () => data.value !== '',
@@ -75,8 +79,7 @@ export function openCopy({path, stat}, done) {
     title: `Copy ${path}`,
     content: [
       field('Path of the copy', element('input', {name: 'to', value: `${childOf(parentOf(path), nameOf(path))}-copy`, autofocus: true, autocomplete: 'off', spellcheck: 'false'})),
-      stat.numChildren >= COPIED_MAX && element('p.warning', {}, 'It has too many children for one transaction, so the copy has none. The shell’s cp -r copies them.'),
-      stat.numChildren > 0 && stat.numChildren < COPIED_MAX && element('label.check', {}, element('input', {type: 'checkbox', name: 'recursive', checked: true}), 'With everything below it'),
+      stat.numChildren > 0 && element('label.check', {}, element('input', {type: 'checkbox', name: 'recursive', checked: true}), 'With everything below it, up to 1,000 znodes'),
       element('p.hint', {}, 'The copy has the same data, ACLs, kinds and sequence numbers. Ephemeral znodes are left out.'),
     ],
     action: 'Copy',
@@ -87,8 +90,8 @@ export function openCopy({path, stat}, done) {
         throw new Failure('Enter a path that begins with a slash.');
       }
       const query = new URLSearchParams({from: path, recursive: form.elements.recursive?.checked ?? false});
-      const {copied, ephemerals, warnings} = await attempt.write('POST', `copies${encoded(to)}?${query}`, {isSlow: true});
-      report(`Copied ${copied} ${copied === 1 ? 'znode' : 'znodes'}${ephemerals > 0 ? `, without ${ephemerals} ephemeral` : ''}`, warnings);
+      const {copied, ephemerals} = await attempt.write('POST', `copies${encoded(to)}?${query}`, {isSlow: true});
+      notify(`Copied ${copied} ${copied === 1 ? 'znode' : 'znodes'}${ephemerals > 0 ? `, without ${ephemerals} ephemeral` : ''}`);
       return to;
     },
   });

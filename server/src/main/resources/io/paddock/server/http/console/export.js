@@ -13,7 +13,7 @@ export function openExport(path) {
     content: [
       field('Format', element('select', {name: 'format'}, ...Object.keys(FILE_FORMATS).map(value => element('option', {value}, value.toUpperCase())))),
       element('label.check', {}, element('input', {type: 'checkbox', name: 'acls', checked: true}), 'With ACLs'),
-      element('p.hint', {}, 'The file shows one moment, without ephemerals. Import here, and the shell’s apply, read it.'),
+      element('p.hint', {}, 'The file shows one moment, without ephemerals. The shell’s apply reads it. Import here takes up to 1,000 znodes and about 1 MB.'),
     ],
     action: 'Download',
     async submit(form, {signal}) {

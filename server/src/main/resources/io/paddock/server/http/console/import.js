@@ -2,11 +2,11 @@ import {aclText, OPEN} from './acl.js';
 import {dryRun} from './api.js';
 import {bytesOf, size} from './bytes.js';
 import {CodeField} from './code.js';
-import {field, openDialog, report, warningList} from './dialog.js';
+import {consent, field, notify, openDialog, warningList} from './dialog.js';
 import {dataChanges} from './diff.js';
 import {button, element, fill, saveFile} from './dom.js';
 import {Failure, messageOf} from './failure.js';
-import {isName, nameOf} from './paths.js';
+import {childOf, isName, nameOf} from './paths.js';
 import {checkOwners, kindText, lateAclWarnings, ownerWarnings, planOf, stepOf} from './plan.js';
 import {rollbackFileOf} from './rollback-file.js';
 import {znodesIn} from './source.js';
@@ -20,14 +20,14 @@ const USE_THE_SHELL = 'The shell’s plan and apply handle more than the console
 const OVERTAKEN = 'The tree has changed since the plan. Go back, and show it again.';
 const KINDS = {create: 'Create', change: 'Change', delete: 'Delete'};
 
-/** Makes a subtree equal to a file. Shows the plan first. `done` gets the root. */
+/** Makes a subtree equal to a file. Shows the plan first. `done` gets the root. A file does not name its root, so the user must. */
 export async function openImport(path, done) {
-  const root = element('input', {name: 'root', value: path, required: true, pattern: '/|(/[^\\/]+)+', autocomplete: 'off', spellcheck: 'false'});
+  const root = element('input', {name: 'root', placeholder: childOf(path, '…'), required: true, pattern: '/|(/[^\\/]+)+', autocomplete: 'off', spellcheck: 'false'});
   const file = element('input', {type: 'file', accept: '.json,.yaml,.yml', onchange: () => load(file.files[0])});
   const prunes = element('input', {type: 'checkbox', name: 'prunes'});
   const text = await CodeField.create('', () => file.files[0]?.name ?? '');
   const source = element('div.content', {},
-    element('div.pair', {}, field('Into', root), field('A JSON or YAML file, or paste it below', file)),
+    element('div.pair', {}, field('Path of the file’s top znode', root, 'To bring back an export of /prod/app, enter /prod/app, not its parent.'), field('A JSON or YAML file, or paste it below', file)),
     text.place,
     element('label.check', {}, prunes, 'Delete the znodes that the file lacks'));
   const review = element('div.review');
@@ -64,7 +64,10 @@ export async function openImport(path, done) {
     back.hidden = review.hidden = !plan;
     send.textContent = plan ? `Apply ${counted(plan.changes.length, 'change')}` : 'Show the plan';
     fill(message);
-    plan ? fill(review, ...describePlan(plan, message)) : text.shown({hasFocus: true});
+    fill(review, plan && describePlan(plan, message));
+    if (!plan) {
+      text.shown({hasFocus: true});
+    }
   }
 
   async function prepare(signal) {
@@ -86,8 +89,8 @@ export async function openImport(path, done) {
 /** Executes a plan that the user has seen, and returns its root. */
 export async function applyPlan(plan, attempt) {
   await checkExisting(plan, attempt.signal);
-  const {warnings} = await sendChanges([...plan.parents, ...plan.changes], attempt.write);
-  report(`Applied ${counted(plan.changes.length, 'change')} to ${plan.root}`, warnings);
+  await sendChanges([...plan.parents, ...plan.changes], attempt.write);
+  notify(`Applied ${counted(plan.changes.length, 'change')} to ${plan.root}`);
   return plan.root;
 }
 
@@ -127,9 +130,9 @@ export async function tried(root, plan, subtree, signal) {
   if (all.length > STEPS_MAX) {
     throw new Failure(`${counted(all.length, 'change')} are too many for one transaction.`);
   }
-  const {warnings = [], unchanged = []} = all.length > 0 ? await sendChanges(all, dryRun, signal) : {};
+  const {unchanged = []} = all.length > 0 ? await sendChanges(all, dryRun, signal) : {};
   const changes = plan.changes.filter((change, index) => !unchanged.includes(parents.length + index));
-  return {root, clusterId: subtree.clusterId, parents, changes, warnings: [...plan.warnings, ...lateAclWarnings(changes), ...warnings]};
+  return {root, clusterId: subtree.clusterId, parents, changes, warnings: [...plan.warnings, ...lateAclWarnings(changes)]};
 }
 
 /** A write can only require a version, which shows neither a new ACL nor that the znode was created again. */
@@ -148,7 +151,7 @@ async function checkExisting({root, changes}, signal) {
 function sendChanges(changes, request, signal = undefined) {
   const isDryRun = request === dryRun;
   return request('POST', 'imports', {json: {steps: changes.map(stepOf)}, isSlow: true, signal}).catch(failure => {
-    const isOvertaken = !isDryRun && [404, 409, 412].includes(failure.status);
+    const isOvertaken = !isDryRun && failure.step !== undefined && [404, 409, 412].includes(failure.status);
     const cause = isOvertaken ? OVERTAKEN : messageOf(failure);
     const outcome = isDryRun ? 'The plan cannot be applied' : 'Nothing was changed';
     throw new Failure(failure.step === undefined ? cause : `${outcome}, because of ${changes[failure.step].path}. ${cause}`);
@@ -165,6 +168,7 @@ export function describePlan(plan, message) {
     element('p', {}, element('strong', {}, `${counts.join(', ')}.`), ' Znodes and data change in one transaction. ACLs follow.'),
     parents.length > 0 && element('p', {}, `Missing parents are created with an open ACL: ${parents.map(({path}) => path).join(', ')}`),
     warningList(warnings),
+    warnings.length > 0 && consent('Apply in spite of this'),
     element('div.steps', {}, ...changes.map(change => step(change, changes.length <= 5))),
     element('p.hint', {},
       'To be able to undo this with the shell, ', button('download the rollback file', () => saveRollbackFile(plan, message), {class: 'link'}),

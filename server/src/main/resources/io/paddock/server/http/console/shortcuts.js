@@ -21,7 +21,10 @@ export function connectShortcuts() {
     const isTyping = event.target instanceof Element && event.target.closest('input, textarea, select');
     const dialog = [...document.querySelectorAll('dialog[open]')].at(-1);
     if (dialog && event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
-      dialog.querySelector('form').requestSubmit();
+      // A key that is held down must not also confirm the review that it has opened.
+      if (!event.repeat) {
+        dialog.querySelector('form').requestSubmit();
+      }
       return;
     }
     if (isTyping || dialog || event.ctrlKey || event.altKey || event.metaKey) {

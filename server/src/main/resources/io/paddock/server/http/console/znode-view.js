@@ -211,7 +211,7 @@ export class ZnodeView {
     const isDeletable = grantedOnParent.includes('d') && !/^\/zookeeper(?:\/config|\/quota)?$/.test(path);
     const offered = [
       granted.includes('w') && button('Edit', () => openEditor(loaded, again), {'data-key': 'e', class: 'primary'}),
-      granted.includes('c') && isLasting && button('New child', () => openCreation(path, this.created), {'data-key': 'n'}),
+      granted.includes('c') && isLasting && button('New child', () => openCreation(path, acl, this.created), {'data-key': 'n'}),
       isCopyable && button('Copy', () => openCopy(loaded, this.created), {'data-key': 'c'}),
       exporting,
       isLasting && /[cw]/.test(granted) && button('Import', () => openImport(path, root => (root === path ? this.imported(path) : this.created(root)))),

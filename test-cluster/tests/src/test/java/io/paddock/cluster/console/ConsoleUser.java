@@ -164,6 +164,7 @@ public final class ConsoleUser implements AutoCloseable {
     }
 
     private void finish(String button, String notice) throws InterruptedException {
+        browser.run("document.querySelectorAll('dialog [name=consent]').forEach(box => { box.checked = true; })");
         press("dialog button", button);
         assertThat(browser.awaitResult(
                         "return document.querySelector('#notice, dialog p.error:not(:empty)')?.textContent"))

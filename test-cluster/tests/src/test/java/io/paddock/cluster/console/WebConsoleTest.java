@@ -249,7 +249,16 @@ final class WebConsoleTest {
 
         browser.find("dialog .warning", "another client has changed this znode");
         browser.find(".diff .removed", "theirs");
+        browser.submit();
+        assertThat(browser.run("return document.querySelector('dialog .primary').disabled"))
+                .isEqualTo(false);
         assertThat(data("/contested")).isEqualTo("theirs");
+
+        browser.click("dialog [name=consent]", "");
+        browser.submit();
+
+        browser.find("#notice", "Saved");
+        assertThat(data("/contested")).isEqualTo("mine");
     }
 
     /** Presses a button with a script, which is faster than the mouse, and also works behind a dialog. */
@@ -263,7 +272,8 @@ final class WebConsoleTest {
 
     private static void show(String path) throws InterruptedException {
         browser.go("#/znodes" + path);
-        browser.awaitResult("return document.querySelector('.znode .path')?.textContent === arguments[0] || null", path);
+        browser.awaitResult(
+                "return document.querySelector('.znode .path')?.textContent === arguments[0] || null", path);
     }
 
     private static void slowDownNetwork() throws IOException {
@@ -372,6 +382,52 @@ final class WebConsoleTest {
     }
 
     @Test
+    void aLogoutInAnyViewRemovesTheTreeAndTheResultsOfTheUser() throws Exception {
+        zookeeper().addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
+        zookeeper().create("/mine", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        create("/mine/hidden-name", "");
+
+        for (String view : List.of("#/load", "#/znodes")) {
+            logIn();
+            show("/mine/hidden-name");
+            browser.find(".row", "hidden-name");
+            browser.type("[type=search]", "hidden-n");
+            browser.find(".results li", "hidden-name");
+            browser.go(view);
+            browser.awaitGone(".path", "hidden-name");
+
+            press("#login", "Log out");
+
+            show("/");
+            assertThat(browser.run("return document.body.textContent"))
+                    .asString()
+                    .doesNotContain("hidden-name");
+        }
+    }
+
+    @Test
+    void aDialogGuessesNeitherATargetNorAnAcl() throws Exception {
+        zookeeper().addAuthInfo("digest", "ann:secret".getBytes(StandardCharsets.UTF_8));
+        zookeeper().create("/guarded", null, Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+        logIn();
+        show("/guarded");
+        String missing = "return [...document.querySelectorAll('dialog [name]:invalid')].map(each => each.name).join()";
+
+        press(".actions button", "Import");
+        browser.find("dialog", "Import");
+        assertThat(browser.run(missing)).isEqualTo("root");
+        press("dialog button", "Cancel");
+
+        press(".actions button", "New child");
+        browser.type("dialog [name=path]", "../up");
+        assertThat(browser.run(missing)).isEqualTo("acl");
+        browser.click("dialog option", "Only you can read");
+        press("dialog button", "Create");
+        browser.find("dialog .error", "cannot be named");
+        assertThat(zookeeper().exists("/up", false)).isNull();
+    }
+
+    @Test
     void aFilterFindsADeletionThatThousandsOfChangesBury() throws Exception {
         for (String path : List.of("/buried", "/buried/db", "/buried/busy")) {
             create(path, "");
@@ -418,7 +474,7 @@ final class WebConsoleTest {
     }
 
     @Test
-    void theEditorWarnsOfASourceAndEscapeAsksBeforeItDiscardsAText() throws Exception {
+    void theEditorWarnsOfASourceAndAsksBeforeItDiscardsAText() throws Exception {
         create("/owned", "");
         create("/owned/.provisioned", "{\"source\":\"app.yaml\"}");
         create("/owned/port", "1");
@@ -431,9 +487,11 @@ final class WebConsoleTest {
 
         assertThat(browser.find("dialog .owner", "app.yaml").getText()).contains("next apply overwrites");
         browser.edit("2");
-        for (int question = 1; question <= 3; question++) {
-            browser.press(Keys.ESCAPE);
-        }
+        assertThat(browser.run("return dispatchEvent(new Event('beforeunload', {cancelable: true}))"))
+                .isEqualTo(false);
+        browser.click("dialog button", "Cancel");
+        browser.press(Keys.ESCAPE);
+        browser.press(Keys.ESCAPE);
         browser.awaitGone("dialog", "");
         assertThat(browser.run("return window.asked")).isEqualTo(3L);
         assertThat(data("/owned/port")).isEqualTo("1");
@@ -685,10 +743,12 @@ final class WebConsoleTest {
         browser.click("dialog button", "Show the plan");
         browser.find(".review", "4 to create, 1 to change, 1 to delete");
         zookeeper().setData("/to", "newer".getBytes(StandardCharsets.UTF_8), -1);
+        browser.click("dialog [name=consent]", "");
         browser.click("dialog button", "Apply");
         browser.find("dialog .error", "Nothing was changed, because of /to.");
         browser.click("dialog button", "Back");
         browser.click("dialog button", "Show the plan");
+        browser.click("dialog [name=consent]", "");
         browser.click("dialog button", "Apply");
 
         browser.find("#notice", "Applied 6 changes");
