@@ -11,7 +11,6 @@ import io.paddock.server.admin.Overview;
 import io.paddock.server.admin.monitor.EnvironmentListing;
 import io.paddock.server.admin.monitor.FourLetterCommands;
 import io.paddock.server.admin.monitor.ProcessFourLetterCommands;
-import io.paddock.server.admin.operations.EarlierOperatorRule;
 import io.paddock.server.admin.operations.Features;
 import io.paddock.server.admin.status.LiveStatus;
 import io.paddock.server.admin.status.ServerFigures;
@@ -197,7 +196,6 @@ public final class PaddockServer implements AutoCloseable {
         List<DirectoryLock> locks = directories.lock();
         scope.own(Part.LOCKS, () -> locks.forEach(DirectoryLock::close));
         directories.prepare();
-        EarlierOperatorRule.noteUpgrade(directories);
         return directories;
     }
 

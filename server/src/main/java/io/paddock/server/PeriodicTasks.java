@@ -86,9 +86,6 @@ record PeriodicTasks(ServerConfig config, ServerTimer timer, ServerThreads threa
         // An operator may ask another server, which gets the last statistics of this one.
         optional("collect statistics", STATUS_MS, Runnable::run, statistics::refresh);
         optional("measure the load", SECOND_MS, Runnable::run, overview.ownLoad()::collect);
-        if (services.earlierRule().mayNeedSharing()) {
-            required("record the rule for operators", SECOND_MS, services.earlierRule()::share);
-        }
         optional("discard unused backups and uploads", UNUSED_MS, threads.operations(), services::discardUnused);
     }
 

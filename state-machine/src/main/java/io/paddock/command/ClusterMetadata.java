@@ -8,7 +8,6 @@ package io.paddock.command;
  * @param clusterId 0 if the state has none. A restore keeps it
  * @param lastRestore the outcome of the last restore
  * @param lastRestoreOfFormat3 the number that a {@link ControlRecord.RestoreUpload} must exceed to have an effect
- * @param hasOpenOperators see {@link ControlRecord.KeepOpenOperators}
  * @param lastPurge the number of the last {@link ControlRecord.Purge}, or 0
  * @param setback the last one, which the machine records by itself
  */
@@ -18,7 +17,6 @@ public record ClusterMetadata(
         long clusterId,
         RestoreOutcome lastRestore,
         long lastRestoreOfFormat3,
-        boolean hasOpenOperators,
         long lastPurge,
         Setback setback) {
 

@@ -18,7 +18,7 @@ public final class ControlCodec {
     private static final int RESTORE = Integer.MAX_VALUE - 2;
     private static final int VERIFIED_RESTORE = Integer.MAX_VALUE - 8;
     private static final int RESTORE_OUTCOME = Integer.MAX_VALUE - 9;
-    private static final int OPEN_OPERATORS = Integer.MAX_VALUE - 10;
+    // The origin Integer.MAX_VALUE - 10 stays reserved. Stored logs and digests have a record from it, without an effect.
     private static final int PURGE = Integer.MAX_VALUE - 11;
     private static final int SETBACK = Integer.MAX_VALUE - 12;
     private static final int SETBACK_RETURN = Integer.MAX_VALUE - 13;
@@ -60,8 +60,6 @@ public final class ControlCodec {
             return formatBatch(FORMAT, required.format());
         } else if (record instanceof ControlRecord.SetClusterId cluster) {
             return batch(CLUSTER_ID, cluster.id(), 1);
-        } else if (record instanceof ControlRecord.KeepOpenOperators) {
-            return batch(OPEN_OPERATORS, 1, 1);
         } else if (record instanceof ControlRecord.Purge purge) {
             return batch(PURGE, purge.number(), 1);
         } else if (record instanceof ControlRecord.RestoreUpload restore) {
@@ -120,7 +118,6 @@ public final class ControlCodec {
                 Math.max(0, origins.incarnationOf(CLUSTER_ID)),
                 isFormat3Later ? ofFormat3 : verified,
                 ofFormat3.upload(),
-                origins.incarnationOf(OPEN_OPERATORS) > 0,
                 Math.max(0, origins.incarnationOf(PURGE)),
                 setback(origins));
     }

@@ -39,9 +39,6 @@ public sealed interface ControlRecord {
     /** Rejects an upload for good, unless it was restored. */
     record RejectUpload(long upload) implements ControlRecord {}
 
-    /** Records that the ensemble has run release 0.4.0. Requires {@link FormatFeature#OPEN_OPERATORS}. */
-    record KeepOpenOperators() implements ControlRecord {}
-
     /** Asks every server to remove deleted data from its files. Later purges have higher numbers. Requires {@link FormatFeature#PURGE}. */
     record Purge(long number) implements ControlRecord {}
 }

@@ -22,7 +22,7 @@ public enum FormatFeature {
     ANY_QUORUM(7, "a server can commit and apply an entry before its own fsync"),
     READ_INDEX(7, "the messages with which `sync` and linearizable reads get a read index"),
     LEASES(7, "the messages with which a leader grants leases"),
-    OPEN_OPERATORS(7, "the control record that keeps the operators of 0.4.0"),
+    OPEN_OPERATORS(7, "a control record that no longer has an effect"),
     RAISED_SEQUENCES(7, "the log entry that raises a sequence number"),
     PURGE(7, "the control record that makes all servers purge deleted data"),
     TIME_SETBACK(8, "an entry can set the time of the log back");

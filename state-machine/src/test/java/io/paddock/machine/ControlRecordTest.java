@@ -2,6 +2,9 @@ package io.paddock.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.command.ClusterMetadata;
+import io.paddock.command.CommandCodec;
+import io.paddock.command.Batch;
 import io.paddock.command.ClusterMetadata.RestoreOutcome;
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
@@ -37,10 +40,21 @@ class ControlRecordTest {
                 .isEqualTo("01f7ffffff07ac02010000");
         assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.RejectUpload(300))))
                 .isEqualTo("01f6ffffff07ac02010000");
-        assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.KeepOpenOperators())))
-                .isEqualTo("01f5ffffff0701010000");
         assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.Purge(300))))
                 .isEqualTo("01f4ffffff07ac02010000");
+    }
+
+    @Test
+    void theRecordForTheOperatorsOfTheFourthReleaseIsAppliedWithoutAnEffect() {
+        byte[] record = HexFormat.of().parseHex("01f5ffffff0701010000");
+        Batch batch = CommandCodec.decodeBatch(record);
+        ClusterMetadata before = machine.metadata();
+
+        apply(0, record);
+
+        assertThat(ControlCodec.isControl(batch)).isTrue();
+        assertThat(machine.isNext(batch)).isFalse();
+        assertThat(machine.metadata()).isEqualTo(before);
     }
 
     @Test

@@ -17,7 +17,6 @@ import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.admin.operations.BackupReading;
 import io.paddock.server.admin.operations.ChangeReading;
 import io.paddock.server.admin.operations.ChildPages;
-import io.paddock.server.admin.operations.EarlierOperatorRule;
 import io.paddock.server.admin.operations.LeadershipMove;
 import io.paddock.server.admin.operations.Operations;
 import io.paddock.server.admin.operations.Operations.Handler;
@@ -106,7 +105,6 @@ public final class OperatorServices implements AutoCloseable {
     private final DiskGuard disks;
     private final OperatorRights rights;
     private final AccessControl rules;
-    private final EarlierOperatorRule earlierRule;
     private final DataDirectory data;
 
     /** Loads the client limits, which must not wait for the requests of a flooding client. */
@@ -148,8 +146,6 @@ public final class OperatorServices implements AutoCloseable {
             throws IOException {
         this.data = DataDirectory.of(config);
         this.rules = rules;
-        this.earlierRule =
-                new EarlierOperatorRule(data, () -> published.machine().metadata(), replication.proposer());
         this.id = membership.id();
         this.peers = membership.peers();
         this.replication = replication;
@@ -177,7 +173,7 @@ public final class OperatorServices implements AutoCloseable {
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
         this.measuring = OnDemandThreads.atMost(1, new NamedThreads("statistics", fatal));
         this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
-        this.rights = new OperatorRights(config.operators(), earlierRule::applies, published, rules, scans);
+        this.rights = new OperatorRights(config.operators(), published, rules, scans);
         this.snapshots = new BackupReading(
                 () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
         this.backups = Backups.schedule(
@@ -218,11 +214,6 @@ public final class OperatorServices implements AutoCloseable {
     /** Returns the backups of this server. */
     public Backups backups() {
         return backups;
-    }
-
-    /** Returns whether the rule of 0.4.0 for operators applies. */
-    public EarlierOperatorRule earlierRule() {
-        return earlierRule;
     }
 
     /** Returns the threads that check the health. */

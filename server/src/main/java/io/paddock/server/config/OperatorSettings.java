@@ -63,11 +63,6 @@ public record OperatorSettings(
         return listed;
     }
 
-    /** Returns a copy with {@code paddock.operators=acls}. */
-    public OperatorSettings byAcls() {
-        return new OperatorSettings(List.of(), true, allowsSnapshots, allowsRestores);
-    }
-
     /** Describes the operators without naming one, because every client may read this. */
     public String describe() {
         String always =

@@ -74,11 +74,6 @@ public record DataDirectory(Path root, Path logRoot) {
         return root.resolve(OperatorSecret.NAME);
     }
 
-    /** Exists if this server knows that its ensemble has run release 0.4.0. */
-    public Path openOperators() {
-        return root.resolve("open-operators");
-    }
-
     /** Has the number of the last purge that this server has completed. */
     public Path purged() {
         return root.resolve("purged");

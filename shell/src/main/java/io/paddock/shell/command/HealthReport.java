@@ -75,9 +75,6 @@ public record HealthReport(Map<String, String> values, List<Problem> problems) {
                     + (problem.severity().equals("notice") ? "" : " since " + since) + ": " + problem.text());
             lines.add("  " + problem.remedy());
         }
-        if (hasProblem("open-operators")) {
-            operators().ifPresent(lines::add);
-        }
         return lines;
     }
 

@@ -51,16 +51,6 @@ public record Health(boolean isServing, int spareServers, String summary, List<P
                         "The shell's `limit` lists them, and `limit remove` ends one."));
     }
 
-    /** Returns a copy that warns of the operators that an upgrade has kept. */
-    Health withOpenOperators() {
-        return with(new Problem(
-                Problem.Severity.WARNING,
-                "open-operators",
-                OptionalInt.empty(),
-                "As in release 0.4.0, remote clients that no ACL restricts can read deleted data and block other clients.",
-                "List your operators in `paddock.operators` on every server, or set it to `acls` to keep this rule."));
-    }
-
     private Health with(Problem problem) {
         return new Health(
                 isServing,

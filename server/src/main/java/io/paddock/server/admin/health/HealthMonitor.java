@@ -85,8 +85,7 @@ public final class HealthMonitor {
         List<MemberFigures.Member> all = members.collect();
         RaftCheck.Observer self = new RaftCheck.Observer(members.self(), members.heardMs(), members.unansweredMs());
         Health found = HealthCheck.of(all, AdmissionCheck.of(all, admission), self, format.getAsInt(), Instant.now());
-        Health limited = noSpace.get().map(found::rejectingGrowth).orElse(found).limiting(limits.getAsInt());
-        Health health = rights.isOpenSinceUpgrade() ? limited.withOpenOperators() : limited;
+        Health health = noSpace.get().map(found::rejectingGrowth).orElse(found).limiting(limits.getAsInt());
         return new Report(health, dated(health.problems()), rights.describe());
     }
 

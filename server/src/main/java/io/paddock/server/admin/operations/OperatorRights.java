@@ -50,7 +50,6 @@ public final class OperatorRights {
     private static final int WAIT_TIMEOUT_S = 2;
 
     private final OperatorSettings settings;
-    private final BooleanSupplier hasEarlierRule;
     private final Acl listed;
     private final AccessControl rules;
     private final PublishedState state;
@@ -60,19 +59,14 @@ public final class OperatorRights {
     /** The znode at which the last scan has failed. It refuses most strangers without a scan. */
     private Optional<String> lastRefusing = Optional.empty();
 
-    /**
-     * @param hasEarlierRule see {@link EarlierOperatorRule#applies}
-     * @param scans has one thread
-     */
+    /** @param scans has one thread */
     public OperatorRights(
             OperatorSettings settings,
-            BooleanSupplier hasEarlierRule,
             PublishedState state,
             AccessControl rules,
             Executor scans) {
         this.rules = rules;
         this.settings = settings;
-        this.hasEarlierRule = hasEarlierRule;
         this.listed = new Acl(settings.listed());
         this.state = state;
         this.scans = scans;
@@ -100,14 +94,9 @@ public final class OperatorRights {
         return byConfiguration(identities) != Rights.NONE;
     }
 
-    /** Returns whether remote clients are trusted only because the ensemble ran 0.4.0. */
-    public boolean isOpenSinceUpgrade() {
-        return listed.isEmpty() && !settings.isByAcls() && hasEarlierRule.getAsBoolean();
-    }
-
     /** Describes the operators of this server in a sentence. */
     public String describe() {
-        String byAcls = (isOpenSinceUpgrade() ? settings.byAcls() : settings).describe();
+        String byAcls = settings.describe();
         return listed.isEmpty() && rules.isOn() ? byAcls + " Access rules must grant such a client all of /." : byAcls;
     }
 
@@ -132,7 +121,7 @@ public final class OperatorRights {
         if (grant.isEmpty()) {
             return Sender.of(identities, Rights.NONE);
         }
-        boolean isTrusted = settings.isByAcls() || isOpenSinceUpgrade() || isLocal(identities);
+        boolean isTrusted = settings.isByAcls() || isLocal(identities);
         return new Sender(identities, isTrusted ? Rights.ACLS : Rights.REMOTE_ACLS, grant);
     }
 

@@ -53,10 +53,6 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
     }
 
     boolean maySend(Call.Operate wanted) {
-        if (wanted.request() == ReservedRequest.FINALIZE_UPGRADE
-                && EarlierOperatorRule.followsFrom(wanted.argument())) {
-            return isTrusted();
-        }
         return switch (wanted.request().senders()) {
             case ALL -> true;
             case NAMED -> isNamed();

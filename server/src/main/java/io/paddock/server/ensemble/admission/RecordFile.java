@@ -23,7 +23,6 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
     private static final String NAME = "identity";
     private static final String FORMAT = "1";
     private static final int HEX = 16;
-    private static final String AFTER_FOURTH = "localOperators";
 
     /** Returns the id of the server whose data is in this directory, unless the file is missing or corrupt. */
     public static OptionalInt serverAt(Path dataDirectory) throws IOException {
@@ -33,17 +32,6 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
                     .findFirst();
         } catch (IllegalArgumentException corrupt) {
             return OptionalInt.empty();
-        }
-    }
-
-    /** Returns whether release 0.4.0 has written the file last. */
-    public static boolean isOfFourthRelease(Path dataDirectory) throws IOException {
-        try {
-            return fieldsIn(dataDirectory)
-                    .filter(fields -> fields.has("condition") && !fields.has(AFTER_FOURTH))
-                    .isPresent();
-        } catch (IllegalArgumentException corrupt) {
-            return false;
         }
     }
 
@@ -165,7 +153,8 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
         record.branch().ifPresent(fields::putBranch);
         fields.putIds("spentAllowances", record.spentAllowances());
         fields.put("startedAlone", record.hasStartedAlone());
-        fields.put(AFTER_FOURTH, true);
+        // Without this key, release 0.7.0 takes the directory for one of 0.4.0, and trusts remote clients as operators.
+        fields.put("localOperators", true);
         logMark().update(record);
         DurableFiles.replace(dataDirectory.resolve(NAME), fields.checkedBytes());
         earlierFiles().update(record);

@@ -163,16 +163,15 @@ final class AdmissionFormatsTest {
     }
 
     @Test
-    void theRecordOfTheFourthReleaseIsReadAndRecognized() throws IOException {
+    void theRecordOfTheFourthReleaseIsRead() throws IOException {
         recordFile().write(RECORD);
-        assertThat(RecordFile.isOfFourthRelease(directory)).isFalse();
+        assertThat(directory.resolve("identity")).content().contains("localOperators=true");
 
         Files.write(
                 directory.resolve("identity"),
                 Files.readAllBytes(Path.of("src/test/resources/golden/admission/identity-0.4.0.txt")));
 
         assertThat(recordFile().read()).isEqualTo(RECORD);
-        assertThat(RecordFile.isOfFourthRelease(directory)).isTrue();
     }
 
     private RecordFile recordFile() {

@@ -32,7 +32,7 @@ class LogClockTest {
                 () -> TimeUnit.MILLISECONDS.toNanos(steadyMs),
                 TICK_MS,
                 () -> isConfirmed,
-                () -> new ClusterMetadata(format, format, 1, restore, -1, false, 0, setback));
+                () -> new ClusterMetadata(format, format, 1, restore, -1, 0, setback));
     }
 
     /** Applies an entry, and returns its time. */

@@ -56,9 +56,7 @@ final class OperatorRuleTest {
 
     enum Origin {
         NEW,
-        MIGRATED,
-        THIRD_RELEASE,
-        FOURTH_RELEASE
+        MIGRATED
     }
 
     private final int httpPort = FreePorts.next();
@@ -81,19 +79,14 @@ final class OperatorRuleTest {
             for (String setting : List.of("", LISTED, "acls", "")) {
                 server.startWith(setting.isEmpty() ? List.of() : List.of("-Dpaddock.operators=" + setting));
                 server.awaitServing(soon());
-                boolean isInherited = origin == Origin.FOURTH_RELEASE && setting.isEmpty();
                 Path file = server.dataFolder().resolve("operator-secret");
                 String secret =
                         Files.readString(file).replaceFirst("(?s).*digest:", "").strip();
 
-                tryAll(setting, isInherited, secret, earlierSecret);
+                tryAll(setting, secret, earlierSecret);
 
                 String health = EmbeddedShell.outputOf(server.connectString(), "health", "-p", "-l");
                 assertThat(health).contains("Operators are the super user");
-                assertThat(health.contains("As in release 0.4.0")).isEqualTo(isInherited);
-                if (isInherited) {
-                    awaitRecordAndLoseNote();
-                }
                 server.stop();
                 String password = secret.substring(secret.indexOf(':') + 1);
                 assertThat(DiskSearch.find(server.dataFolder(), password)).containsExactly(file);
@@ -162,27 +155,10 @@ final class OperatorRuleTest {
                         server.dataFolder().resolve("version-2"));
             }
             ZooKeeperImport.run(server, 0);
-        } else if (origin != Origin.NEW) {
-            server.install(Optional.of(
-                    ReleasedBuild.of(origin == Origin.THIRD_RELEASE ? ReleasedBuild.THIRD : ReleasedBuild.FOURTH)));
-            server.start();
-            server.awaitServing(soon());
-            server.stop();
-            server.install(Optional.empty());
         }
     }
 
-    /** Afterwards the server knows as much as one that joins. */
-    private void awaitRecordAndLoseNote() throws Exception {
-        String record = new String(ControlCodec.encode(new ControlRecord.KeepOpenOperators()), ISO_8859_1);
-        soon().await(
-                        "the record in the log",
-                        () -> !DiskSearch.find(server.dataFolder().resolve("raft"), record.repeat(2))
-                                .isEmpty());
-        Files.deleteIfExists(server.dataFolder().resolve("open-operators"));
-    }
-
-    private void tryAll(String setting, boolean isInherited, String secret, String earlierSecret) throws Exception {
+    private void tryAll(String setting, String secret, String earlierSecret) throws Exception {
         EmbeddedShell shell = new EmbeddedShell(server.connectString(), "");
         soon().await(
                         "the newest format",
@@ -192,7 +168,7 @@ final class OperatorRuleTest {
             for (String login : List.of(ANN, secret, earlierSecret)) {
                 boolean isNamed = login.equals(secret) || (login.equals(ANN) && setting.equals(LISTED));
                 boolean isOperator = isNamed || (isOpen && !setting.equals(LISTED));
-                boolean isTrustedElsewhere = isNamed || (isOperator && (isInherited || setting.equals("acls")));
+                boolean isTrustedElsewhere = isNamed || (isOperator && setting.equals("acls"));
                 String place = "setting '" + setting + "', open " + isOpen + ", " + login;
 
                 assertThat(admitted(HERE, login)).as(place).isEqualTo(expected(isOperator, isOperator, isNamed));
@@ -208,7 +184,7 @@ final class OperatorRuleTest {
     }
 
     private static List<Boolean> expected(boolean isOperator, boolean isTrusted, boolean isNamed) {
-        return List.of(isOperator, isTrusted, isTrusted, isTrusted, isTrusted, isTrusted, isNamed, isTrusted);
+        return List.of(isOperator, isTrusted, isTrusted, isTrusted, isTrusted, isTrusted, isNamed, isOperator);
     }
 
     private List<Boolean> admitted(String source, String login) throws Exception {
@@ -225,7 +201,7 @@ final class OperatorRuleTest {
                             Requests.setData(5, ROOT + "limit", "invalid"),
                             Requests.setData(6, ROOT + "removed-limit", "invalid"),
                             Requests.setData(7, ROOT + "purge", "invalid"),
-                            Requests.setData(8, ROOT + "format", "6")))
+                            Requests.setData(8, ROOT + "format", "1000")))
                     .stream()
                     .map(reply -> reply.error() != ErrorCode.NO_AUTH.code())
                     .toList();
