@@ -4,9 +4,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
 
 /** The file in a data directory whose readers are super users at that server. It has the syntax of the shell's {@code --auth}. */
 public final class OperatorSecret {
@@ -14,6 +19,10 @@ public final class OperatorSecret {
     /** The name of the file, and of the digest user whose password it contains. */
     public static final String NAME = "operator-secret";
 
+    /** The digest user whose password is a {@linkplain #proof proof}. */
+    public static final String READER = "operator-reader";
+
+    private static final String PROOF_ALGORITHM = "HmacSHA256";
     private static final String ADDRESS = "# address ";
     private static final String SCHEME = "digest:";
 
@@ -39,8 +48,7 @@ public final class OperatorSecret {
     public static Optional<String> credentialFor(InetSocketAddress server, String text) {
         List<String> lines = text.lines().toList();
         boolean isItsServer = lines.contains(line(server.getAddress().getHostAddress(), server))
-                || (lines.contains(line("*", server))
-                        && (server.getAddress().isLoopbackAddress() || isOfThisMachine(server.getAddress())));
+                || (lines.contains(line("*", server)) && isOfThisMachine(server.getAddress()));
         return credentialIn(text).filter(line -> isItsServer);
     }
 
@@ -49,11 +57,29 @@ public final class OperatorSecret {
         return text.lines().filter(line -> line.startsWith(SCHEME + NAME + ":")).findFirst();
     }
 
-    /** Returns whether an interface is known to have this address. None has 127.0.0.6, from which sidecar proxies connect. */
+    /**
+     * Returns the {@code user:password} with which a client proves that it can read the file, without becoming a super
+     * user. The proof does not reveal the password in the file, and is worthless from any other address.
+     *
+     * @param login the {@code user:password} in the file
+     * @param clientIp the address from which the client connects
+     */
+    public static byte[] proof(byte[] login, String clientIp) {
+        try {
+            Mac mac = Mac.getInstance(PROOF_ALGORITHM);
+            mac.init(new SecretKeySpec(login, PROOF_ALGORITHM));
+            // The two ends of a connection can spell the scope of an IPv6 address differently.
+            byte[] code = mac.doFinal(clientIp.split("%", 2)[0].getBytes(StandardCharsets.UTF_8));
+            return (READER + ":" + HexFormat.of().formatHex(code)).getBytes(StandardCharsets.UTF_8);
+        } catch (GeneralSecurityException impossible) {
+            throw new IllegalStateException("expected " + PROOF_ALGORITHM + " in every Java", impossible);
+        }
+    }
+
+    /** Returns whether this is a loopback address, or an interface is known to have it. */
     public static boolean isOfThisMachine(InetAddress address) {
         try {
-            return address.equals(InetAddress.getLoopbackAddress())
-                    || NetworkInterface.getByInetAddress(address) != null;
+            return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
         } catch (SocketException unknown) {
             return false;
         }

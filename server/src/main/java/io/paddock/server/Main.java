@@ -29,6 +29,7 @@ import io.paddock.server.takeover.Takeover;
 import io.paddock.server.takeover.TakeoverFiles;
 import io.paddock.server.takeover.TakeoverProgress;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -229,9 +230,10 @@ public final class Main {
         }
 
         @Override
-        public void consoleAt(String url) {
-            report.console(url);
+        public void consoleAt(String url, URI loginPage) {
+            report.console(url, loginPage);
             logQueue.print(System.out, "The web console is at " + url);
+            logQueue.print(System.out, "To log in there as an operator, open " + loginPage);
         }
 
         @Override

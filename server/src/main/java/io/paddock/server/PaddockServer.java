@@ -62,6 +62,7 @@ import io.paddock.server.security.auth.OperatorLogins;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
+import io.paddock.server.storage.LoginPage;
 import io.paddock.server.storage.RunningNote;
 import io.paddock.server.storage.SecretFile;
 import io.paddock.server.storage.changes.ChangeFeed;
@@ -119,7 +120,11 @@ public final class PaddockServer implements AutoCloseable {
 
     /** The open ports for operators, and what the client ports will need. */
     private record Ports(
-            OperatorPorts operators, List<ClientPort> clients, AccessPolicy access, ProcessFourLetterCommands words) {}
+            OperatorPorts operators,
+            List<ClientPort> clients,
+            AccessPolicy access,
+            ProcessFourLetterCommands words,
+            Optional<String> console) {}
 
     /** The state, and the parts that change it once Raft runs. */
     private record Replicated(
@@ -132,7 +137,11 @@ public final class PaddockServer implements AutoCloseable {
 
     /** The open client ports, and the parts behind them. */
     private record Listeners(
-            OperatorServices services, ServerGate gate, LiveStatus status, ClientListener clients, SecretFile secret) {}
+            OperatorServices services,
+            ServerGate gate,
+            LiveStatus status,
+            ClientListener clients,
+            Runnable secretRenewal) {}
 
     private PaddockServer(ServerConfig config, Host host, StartupScope scope) throws IOException {
         this.config = config;
@@ -215,8 +224,10 @@ public final class PaddockServer implements AutoCloseable {
         ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, EnvironmentListing::ofThisProcess);
         OperatorPorts operators = new OperatorPorts(config, words, threads.loops(), threads.handshakes());
         scope.own(Part.OPERATOR_PORTS, operators::close);
-        operators.open(keys).ifPresent(host.listener()::consoleAt);
-        return new Ports(operators, clients, access, words);
+        Optional<String> console = operators.open(keys);
+        console.ifPresent(url -> host.listener()
+                .consoleAt(url, data.loginPage().toAbsolutePath().normalize().toUri()));
+        return new Ports(operators, clients, access, words, console);
     }
 
     private Membership joinEnsemble(PeerRequestHandler requests) throws IOException {
@@ -314,15 +325,20 @@ public final class PaddockServer implements AutoCloseable {
                 ports.clients(), threads.loops(), config.clientPort().listenBacklog(), gate);
         scope.own(Part.CLIENT_PORTS, clients::close);
         List<InetSocketAddress> addresses = clients.addresses();
-        SecretFile secret =
-                new SecretFile(data.operatorSecret(), () -> OperatorSecret.text(operatorLogins.next(), addresses));
-        secret.replace();
+        Runnable secretRenewal = () -> renewSecret(addresses, ports.console());
+        secretRenewal.run();
         LOG.info(
                 "the client port is {}",
                 addresses.stream()
                         .map(address -> HostPort.of(address).toString())
                         .collect(Collectors.joining(" and ")));
-        return new Listeners(services, gate, status, clients, secret);
+        return new Listeners(services, gate, status, clients, secretRenewal);
+    }
+
+    private void renewSecret(List<InetSocketAddress> addresses, Optional<String> console) {
+        String login = operatorLogins.next();
+        new SecretFile(data.operatorSecret()).replace(OperatorSecret.text(login, addresses));
+        console.ifPresent(url -> new SecretFile(data.loginPage()).replace(LoginPage.text(url, login)));
     }
 
     private RequestPath requestPath(OperatorServices services) {
@@ -425,7 +441,7 @@ public final class PaddockServer implements AutoCloseable {
         tasks.forService(
                 replicated.ensemble(),
                 new ServiceLevel(config, replication.leadership(), membership.admission(), gate, store::isBehind));
-        tasks.forFiles(keys, operatorLogins, listeners.secret(), ports.operators());
+        tasks.forFiles(keys, operatorLogins, listeners.secretRenewal(), ports.operators());
         tasks.forAccessRules(gate);
         tasks.forOperators(listeners.services(), overview, figures, gate);
         DivergenceDetector divergence = new DivergenceDetector(

@@ -18,7 +18,6 @@ import io.paddock.server.process.ServerTimer;
 import io.paddock.server.security.auth.OperatorLogins;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
-import io.paddock.server.storage.SecretFile;
 import io.paddock.server.storage.zookeeper.StaleFiles;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.time.Duration;
@@ -97,12 +96,12 @@ record PeriodicTasks(ServerConfig config, ServerTimer timer, ServerThreads threa
     }
 
     /** Adds the tasks that wait for files and ports. */
-    void forFiles(KeyFiles keys, OperatorLogins logins, SecretFile secret, OperatorPorts ports) {
+    void forFiles(KeyFiles keys, OperatorLogins logins, Runnable secretRenewal, OperatorPorts ports) {
         Executor files = threads.files();
         if (keys.followsFiles()) {
             optional("check for new keys and certificates", timer.halfTickMs(), files, keys::follow);
         }
-        optional("replace the password in operator-secret", timer.halfTickMs(), logins::isDue, files, secret::replace);
+        optional("replace the password in operator-secret", timer.halfTickMs(), logins::isDue, files, secretRenewal);
         if (config.admin().hasJmx()) {
             optional("register the management beans for JMX", SECOND_MS, files, ports::updateBeans);
         }

@@ -1,6 +1,7 @@
 package io.paddock.server;
 
 import io.paddock.server.config.HostPort;
+import java.net.URI;
 
 /** Is notified of the progress of a server's start. Any thread. */
 public interface StartListener {
@@ -8,7 +9,7 @@ public interface StartListener {
     void waitingForPeers();
 
     /** The web console has opened its port. Called before the other methods, if at all. */
-    default void consoleAt(String url) {}
+    default void consoleAt(String url, URI loginPage) {}
 
     /** The ports are open and answer four-letter commands, while the start waits for other servers. */
     default void portsOpened() {}

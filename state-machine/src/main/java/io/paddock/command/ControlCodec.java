@@ -18,7 +18,8 @@ public final class ControlCodec {
     private static final int RESTORE = Integer.MAX_VALUE - 2;
     private static final int VERIFIED_RESTORE = Integer.MAX_VALUE - 8;
     private static final int RESTORE_OUTCOME = Integer.MAX_VALUE - 9;
-    // The origin Integer.MAX_VALUE - 10 stays reserved. Stored logs and digests have a record from it, without an effect.
+    // The origin Integer.MAX_VALUE - 10 stays reserved. Stored logs and digests have a record from it, without an
+    // effect.
     private static final int PURGE = Integer.MAX_VALUE - 11;
     private static final int SETBACK = Integer.MAX_VALUE - 12;
     private static final int SETBACK_RETURN = Integer.MAX_VALUE - 13;

@@ -2,10 +2,10 @@ package io.paddock.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.command.ClusterMetadata;
-import io.paddock.command.CommandCodec;
 import io.paddock.command.Batch;
+import io.paddock.command.ClusterMetadata;
 import io.paddock.command.ClusterMetadata.RestoreOutcome;
+import io.paddock.command.CommandCodec;
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.EntryCodec;

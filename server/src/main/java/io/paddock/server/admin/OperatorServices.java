@@ -1,5 +1,6 @@
 package io.paddock.server.admin;
 
+import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.raft.FatalHandler;
@@ -63,6 +64,7 @@ import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
+import io.paddock.server.request.pipeline.OperatorActions.Next;
 import io.paddock.server.request.pipeline.OperatorActions.Write;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.ZnodePermissions;
@@ -291,7 +293,7 @@ public final class OperatorServices implements AutoCloseable {
             case UPLOAD -> upload;
             case RESTORE -> (wanted, sender) -> Answer.of(restore.begin(wanted.argument(), sender));
             case DESCRIBE_TREE -> (wanted, sender) -> restore.describe(wanted.argument());
-            case REMOVE_RESERVED -> (wanted, sender) -> new Write(wanted.write(), sender.identities());
+            case REMOVE_RESERVED -> (wanted, sender) -> removeReserved(wanted.write(), sender);
             case LAST_RESTORE -> (wanted, sender) -> restore.describeLast();
             case RIGHTS -> Operations.describingRights(settings, data.operatorSecret());
             case SERVERS -> (wanted, sender) -> servers.read();
@@ -307,6 +309,13 @@ public final class OperatorServices implements AutoCloseable {
                         .orElse(Answer.of(ErrorCode.NO_NODE));
             case DELETE_TREE -> new SubtreeDeletion(published::znode);
         };
+    }
+
+    /** The deletion could take the client limits along, whose ACLs a restored backup may have opened. */
+    private Next removeReserved(Command deletion, Sender sender) {
+        return sender.isTrusted() || !published.znode(ZnodePath.CLIENT_LIMITS).exists()
+                ? new Write(deletion, sender.identities())
+                : Answer.of(ErrorCode.NO_AUTH);
     }
 
     private Answer readBackup(String argument, Sender sender) {

@@ -72,7 +72,7 @@ final class ClientAuthentication {
         Authenticator authenticator = policy.authenticators().get(call.scheme());
         // Before the proof, so that a password that expires in between cannot log in without an end.
         policy.operatorLogins()
-                .flatMap(logins -> logins.endOf(call.credentials()))
+                .flatMap(logins -> logins.endOf(call.credentials(), address))
                 .ifPresent(end -> hasExpired = end);
         Proof proof = authenticator == null ? Proof.FAILED : authenticator.prove(call.credentials(), address);
         return switch (proof.verdict()) {

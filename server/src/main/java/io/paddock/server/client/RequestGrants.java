@@ -109,7 +109,7 @@ record RequestGrants(ClientAccess access) {
             boolean beginsQuery = request == ReservedRequest.PAST && !beginsWithDigit(argument);
             return access.permitsOperating() && (!beginsQuery || permitsSubtree(pathIn(argument)));
         }
-        // The shell's --operator asks for the place of the secret before it can log in.
+        // The shell asks for the place of the secret before it can log in.
         if (request == ReservedRequest.RIGHTS || request == ReservedRequest.ACCESS) {
             return true;
         }

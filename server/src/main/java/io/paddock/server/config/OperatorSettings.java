@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * The operators of a server, and the requests that are switched off for them.
  *
  * @param listed {@code paddock.operators}, as the entries of an ACL; empty if it is not set
- * @param isByAcls whether that setting is {@code acls} instead, so that remote clients count like local ones
+ * @param isByAcls whether that setting is {@code acls} instead, so that ACLs alone make a client trusted
  * @param allowsSnapshots {@code admin.snapshot.enabled}: whether operators may read or save the whole tree
  * @param allowsRestores {@code admin.restore.enabled}: whether operators may replace the whole tree
  */
@@ -71,9 +71,7 @@ public record OperatorSettings(
             return always + "the identities in paddock.operators.";
         }
         return always + "all clients that no ACL restricts"
-                + (isByAcls
-                        ? ", on any machine."
-                        : "; only those on a server's machine get point-in-time recovery, limits and the users of sessions.");
+                + (isByAcls ? "." : "; those clients get no point-in-time recovery, limits or users of sessions.");
     }
 
     /** Leaves out the hashes of passwords. */

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * full disk too, and cannot be confused with an earlier start. Other programs find the newest state in the file {@code
  * dataDir/paddock.status}.
  *
- * <p>Each line in the pipe is {@code warning: TEXT}, {@code console: URL} or a state as in the file. System
+ * <p>Each line in the pipe is {@code warning: TEXT}, {@code console: URL LOGIN_PAGE} or a state as in the file. System
  * properties name the pipe and the file; without them, all methods do nothing. Thread-safe.
  */
 public final class StartReport {
@@ -95,9 +96,9 @@ public final class StartReport {
         }
     }
 
-    /** Reports the address of the web console. */
-    public synchronized void console(String url) {
-        toScript(("console: " + url + "\n").getBytes(StandardCharsets.UTF_8));
+    /** Reports the address of the web console, and that of the file which logs a browser in. */
+    public synchronized void console(String url, URI loginPage) {
+        toScript(("console: " + url + " " + loginPage + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** The server serves clients at this address. Does not wait for the disk. */

@@ -74,6 +74,11 @@ public record DataDirectory(Path root, Path logRoot) {
         return root.resolve(OperatorSecret.NAME);
     }
 
+    /** See {@link LoginPage}. */
+    public Path loginPage() {
+        return root.resolve(OperatorSecret.NAME + ".html");
+    }
+
     /** Has the number of the last purge that this server has completed. */
     public Path purged() {
         return root.resolve("purged");

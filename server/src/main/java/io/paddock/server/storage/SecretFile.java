@@ -11,27 +11,28 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes the {@link OperatorSecret}, which need not survive a crash. Thread-safe. */
+/** Writes a file with the {@link OperatorSecret}, which need not survive a crash. Thread-safe. */
 public final class SecretFile {
 
     private static final Logger LOG = LoggerFactory.getLogger(SecretFile.class);
 
     private final Path file;
-    private final Supplier<String> nextText;
 
-    /** @param nextText returns the contents with a new password, always of the same length */
-    public SecretFile(Path file, Supplier<String> nextText) {
+    /** Writes nothing yet. */
+    public SecretFile(Path file) {
         this.file = file;
-        this.nextText = nextText;
     }
 
-    /** Writes a new password. A reader finds the previous one or this one. A failure causes a warning. */
-    public void replace() {
-        byte[] text = nextText.get().getBytes(StandardCharsets.UTF_8);
+    /**
+     * Writes a new password. A reader finds the previous one or this one. A failure causes a warning.
+     *
+     * @param contents always of the same length
+     */
+    public void replace(String contents) {
+        byte[] text = contents.getBytes(StandardCharsets.UTF_8);
         Path fresh = file.resolveSibling(OperatorSecret.NAME + ".tmp");
         try {
             Files.deleteIfExists(fresh);

@@ -64,7 +64,7 @@ final class Installation implements AutoCloseable {
                         }
                         case "warning" -> {
                             report.warning("tickTme is unknown");
-                            report.console("http://stand-in:3/");
+                            report.console("http://stand-in:3/", java.net.URI.create("file:///login.html"));
                         }
                         default -> {}
                     }

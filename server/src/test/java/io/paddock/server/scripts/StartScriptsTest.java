@@ -179,7 +179,8 @@ class StartScriptsTest {
         assertThat(started.status()).as(started.text()).isZero();
         assertThat(started.text())
                 .startsWith("Warning: tickTme is unknown\nPaddock serves on stand-in:1")
-                .endsWith("The web console is at http://stand-in:3/\n");
+                .endsWith(
+                        "The web console is at http://stand-in:3/\nTo log in there as an operator, open file:///login.html\n");
     }
 
     /** On a busy machine, a time-out may end within a line. Here every second one does. */

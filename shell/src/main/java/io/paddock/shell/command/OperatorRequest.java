@@ -19,8 +19,8 @@ public final class OperatorRequest {
     private static final String LOG_IN =
             "Log in with --auth as the super user, or with an identity that paddock.operators lists on the servers";
 
-    static final String NO_OPERATOR =
-            "Only an operator may do this. " + LOG_IN + ". On a server's machine, use --operator";
+    static final String NO_OPERATOR = "Only an operator may do this. " + LOG_IN
+            + ". On a server's machine, run the shell as the server's user or with sudo, and add --operator";
 
     private OperatorRequest() {}
 

@@ -98,6 +98,14 @@ public final class PastRequest {
     /** Passes each record of the result to {@code taker}, with its path below the chroot. */
     public PastStatus run(PastQuery query, BiConsumer<String, PastRecord> taker)
             throws KeeperException, InterruptedException {
+        if (!ServerExtension.features(client).containsKey("past")) {
+            throw ShellFailure.refused("This server keeps no past: that needs Paddock 0.4.0 or later");
+        }
+        return call.session().trusted(client, trusted -> new PastRequest(call, trusted).ask(query, taker));
+    }
+
+    private PastStatus ask(PastQuery query, BiConsumer<String, PastRecord> taker)
+            throws KeeperException, InterruptedException {
         PastStatus status = begin(new PastQuery(
                 query.kind(),
                 ServerExtension.serverPath(client, query.path()),
@@ -133,9 +141,6 @@ public final class PastRequest {
     }
 
     private PastStatus begin(PastQuery query) throws KeeperException, InterruptedException {
-        if (!ServerExtension.features(client).containsKey("past")) {
-            throw ShellFailure.refused("This server keeps no past: that needs Paddock 0.4.0 or later");
-        }
         RightsCheck.await(client);
         return PastStatus.parse(get(query.text()));
     }

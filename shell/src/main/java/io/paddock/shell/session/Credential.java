@@ -10,6 +10,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.zookeeper.data.Id;
@@ -52,20 +53,27 @@ public final class Credential {
      * one while the file has none. Other credentials stay as they are.
      */
     public Credential following(Path file) {
+        return following(file, OperatorSecret::credentialIn);
+    }
+
+    /** Does the same with a function that takes the credential from each new text of the file, or rejects that text. */
+    Credential following(Path file, Function<String, Optional<String>> credentialIn) {
         if (!isOperatorSecret() || !Files.isRegularFile(file)) {
             return this;
         }
         AtomicReference<byte[]> last = new AtomicReference<>(secret());
         Supplier<byte[]> current = () -> {
-            loginIn(file).ifPresent(login -> last.set(parse(login).secret()));
+            textOf(file)
+                    .flatMap(credentialIn)
+                    .ifPresent(login -> last.set(parse(login).secret()));
             return Objects.requireNonNull(last.get()).clone();
         };
         return new Credential(scheme, current, recipients);
     }
 
-    private static Optional<String> loginIn(Path file) {
+    private static Optional<String> textOf(Path file) {
         try {
-            return OperatorSecret.credentialIn(Files.readString(file));
+            return Optional.of(LocalOperator.read(file));
         } catch (IOException unreadable) {
             return Optional.empty();
         }

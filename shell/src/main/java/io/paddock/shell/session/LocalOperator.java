@@ -5,63 +5,71 @@ import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.client.ConnectStringParser;
 
-/** Finds the {@link OperatorSecret} of a server on this machine, for {@code --operator}. */
+/**
+ * Logs in with the {@link OperatorSecret} of a server on this machine: as the super user for {@code --operator}, and
+ * otherwise only with a proof that this user can read the file.
+ *
+ * <p>The server names the file, and any program can pose as a server. So a credential counts only if the same text of the
+ * file lists the address to which it goes, and its session can connect to no other address.
+ */
 public final class LocalOperator {
 
+    private static final int FILE_BYTES_MAX = 4096;
+
     private LocalOperator() {}
+
+    /** A server's secret, with the settings for a session that reaches only this server. */
+    private record Secret(
+            Path file, String text, InetSocketAddress server, Credential login, ConnectSettings settings) {
+
+        ConnectSettings with(List<Credential> others, Credential own) {
+            String host = new ConnectStringParser(settings.servers())
+                    .getServerAddresses()
+                    .get(0)
+                    .getHostString();
+            List<Credential> all = new ArrayList<>(settings.credentials());
+            all.addAll(others);
+            all.add(own.onlyFor(servers -> listed(servers).stream()
+                    .allMatch(other -> other.equals(InetSocketAddress.createUnresolved(host, server.getPort()))
+                            || isOwnedBy(text, other))));
+            return settings.withCredentials(all);
+        }
+    }
 
     /** Returns the settings for the first of the servers that is on this machine, with its secret. */
     public static ConnectSettings of(ConnectSettings settings) {
         ShellSession.checkServers(settings.servers());
-        ConnectStringParser parsed = new ConnectStringParser(settings.servers());
-        InetSocketAddress server = parsed.getServerAddresses().stream()
-                .map(LocalOperator::resolved)
-                .filter(address -> !address.isUnresolved())
-                .filter(address -> address.getAddress().isLoopbackAddress()
-                        || OperatorSecret.isOfThisMachine(address.getAddress()))
+        InetSocketAddress server = listed(settings.servers()).stream()
+                .filter(LocalOperator::isLocal)
                 .findFirst()
                 .orElseThrow(() -> failure("none of " + settings.servers() + " is on this machine"));
-        ConnectSettings local = settings.withServers(
-                ShellSession.name(server) + Objects.requireNonNullElse(parsed.getChrootPath(), ""));
-        Path file = fileOf(local);
-        String text = read(file);
-        // Any program that listens here can name the file of another server.
-        String line = OperatorSecret.credentialFor(server, text)
-                .orElseThrow(() -> failure(file + " belongs to a server at another address"));
-        List<Credential> credentials = new ArrayList<>(settings.credentials());
-        credentials.add(Credential.parse(line)
-                .following(file)
-                .onlyFor(servers -> new ConnectStringParser(servers)
-                        .getServerAddresses().stream()
-                                .map(LocalOperator::resolved)
-                                .allMatch(other -> !other.isUnresolved()
-                                        && OperatorSecret.credentialFor(other, text)
-                                                .isPresent())));
-        return local.withCredentials(credentials);
-    }
-
-    private static InetSocketAddress resolved(InetSocketAddress address) {
-        return new InetSocketAddress(address.getHostString(), address.getPort());
-    }
-
-    private static Path fileOf(ConnectSettings server) {
-        try (OtherSession session = new OtherSession(server)) {
-            return Optional.ofNullable(ServerExtension.values(RightsCheck.read(session.zooKeeper(), "rights"))
-                            .get("secret.file"))
-                    .filter(name -> name.endsWith("/" + OperatorSecret.NAME))
-                    .map(Path::of)
-                    .orElseThrow(() ->
-                            failure("the server is older than 0.5.0, or runs on another machine or in a container"));
+        try (OtherSession session = new OtherSession(only(settings, server))) {
+            SizeCheckingClient client = (SizeCheckingClient) session.zooKeeper();
+            Secret secret = secretOf(client, server, rights(client));
+            return secret.with(
+                    List.of(),
+                    secret.login()
+                            .following(secret.file(), text -> OperatorSecret.credentialFor(secret.server(), text)));
+        } catch (UnusableSecretException unusable) {
+            throw failure(unusable.reason);
         } catch (KeeperException.NoNodeException unknown) {
             throw failure("this needs Paddock 0.5.0 or later");
         } catch (KeeperException.ConnectionLossException lost) {
@@ -76,16 +84,157 @@ public final class LocalOperator {
         }
     }
 
-    private static String read(Path file) {
+    /**
+     * Returns the settings for a session like that of a client, which also proves that this user can read the data
+     * directory of one of its servers. Returns nothing if the client is trusted already, or if the user can read none.
+     *
+     * @param added the credentials that the user has added to those of the client's settings
+     */
+    static Optional<ConnectSettings> asReader(SizeCheckingClient client, List<Credential> added)
+            throws KeeperException, InterruptedException {
+        Map<String, String> rights;
         try {
-            return Files.readString(file);
+            rights = rights(client);
+        } catch (KeeperException.NoNodeException | KeeperException.NoAuthException unsupported) {
+            // The request itself gets the same error.
+            return Optional.empty();
+        }
+        if (!"false".equals(rights.get("trusted"))) {
+            return Optional.empty();
+        }
+        List<InetSocketAddress> local = listed(client.settings().servers()).stream()
+                .filter(LocalOperator::isLocal)
+                .toList();
+        // The connected server comes first, because it has applied the writes of this shell.
+        Optional<InetSocketAddress> connected = client.remoteAddress()
+                .flatMap(remote -> local.stream()
+                        .filter(server -> resolved(server).contains(remote))
+                        .findFirst());
+        Optional<ConnectSettings> found = connected.flatMap(server -> withProof(client, server, rights, added));
+        for (InetSocketAddress server : local) {
+            if (found.isEmpty() && !connected.equals(Optional.of(server))) {
+                found = atOther(client.settings(), server, added);
+            }
+        }
+        return found;
+    }
+
+    private static Optional<ConnectSettings> atOther(
+            ConnectSettings settings, InetSocketAddress server, List<Credential> added) throws InterruptedException {
+        try (OtherSession session = new OtherSession(only(settings, server).withEncryption(settings.encryption()))) {
+            SizeCheckingClient client = (SizeCheckingClient) session.zooKeeper();
+            return withProof(client, server, rights(client), added);
+        } catch (KeeperException | ShellFailure unavailable) {
+            // The connected server then refuses the request, and the shell explains who may send it.
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<ConnectSettings> withProof(
+            SizeCheckingClient client, InetSocketAddress server, Map<String, String> rights, List<Credential> added) {
+        try {
+            Secret secret = secretOf(client, server, rights);
+            return client.localAddress()
+                    .map(own -> OperatorSecret.proof(
+                            secret.login().secret(), own.getAddress().getHostAddress()))
+                    .map(proof -> secret.with(added, new Credential("digest", proof)));
+        } catch (UnusableSecretException notReadable) {
+            return Optional.empty();
+        }
+    }
+
+    private static Map<String, String> rights(SizeCheckingClient client) throws KeeperException, InterruptedException {
+        return ServerExtension.values(RightsCheck.read(client, "rights"));
+    }
+
+    /** @param named the server of the client, as the connect string names it */
+    private static Secret secretOf(SizeCheckingClient client, InetSocketAddress named, Map<String, String> rights)
+            throws UnusableSecretException {
+        String name = rights.getOrDefault("secret.file", "");
+        if (!name.endsWith("/" + OperatorSecret.NAME)) {
+            throw new UnusableSecretException("the server does not name its data directory");
+        }
+        InetSocketAddress server =
+                client.remoteAddress().orElseThrow(() -> new UnusableSecretException("the connection was lost"));
+        try {
+            Path file = Path.of(name);
+            String text = read(file);
+            String line = OperatorSecret.credentialFor(server, text)
+                    .orElseThrow(() -> new UnusableSecretException(file + " belongs to a server at another address"));
+            // The client draws any address of a name such as localhost, and another program may listen at one of them.
+            // With TLS, the certificate must have the name, and identifies the server.
+            Encryption encryption = client.settings().encryption();
+            InetSocketAddress safe = encryption == Encryption.TLS || isOwnedBy(text, named)
+                    ? named
+                    : InetSocketAddress.createUnresolved(server.getAddress().getHostAddress(), server.getPort());
+            return new Secret(
+                    file,
+                    text,
+                    server,
+                    Credential.parse(line),
+                    only(client.settings(), safe).withEncryption(encryption));
+        } catch (InvalidPathException invalid) {
+            throw new UnusableSecretException("the server names an invalid path");
         } catch (IOException unreadable) {
-            throw failure("cannot read " + file + " (" + FileFailures.reason(unreadable)
-                    + "); run this as the server's user, or with sudo");
+            throw new UnusableSecretException("cannot read " + name + " (" + FileFailures.reason(unreadable)
+                    + "); run this as the server's user or with sudo, and in its container if it has one");
+        }
+    }
+
+    /** Reads a file that a stranger may have named, so it must be neither a pipe nor endless. */
+    static String read(Path file) throws IOException {
+        if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()) {
+            throw new IOException("not a regular file");
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            return new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static ConnectSettings only(ConnectSettings settings, InetSocketAddress server) {
+        String chroot = new ConnectStringParser(settings.servers()).getChrootPath();
+        return settings.withMember(ShellSession.name(server), Objects.requireNonNullElse(chroot, ""));
+    }
+
+    private static List<InetSocketAddress> listed(String servers) {
+        return new ConnectStringParser(servers).getServerAddresses();
+    }
+
+    private static boolean isLocal(InetSocketAddress server) {
+        return resolved(server).stream().anyMatch(address -> OperatorSecret.isOfThisMachine(address.getAddress()));
+    }
+
+    /** Returns whether the server that has written a secret listens at all addresses of a name. */
+    private static boolean isOwnedBy(String text, InetSocketAddress server) {
+        List<InetSocketAddress> addresses = resolved(server);
+        return !addresses.isEmpty()
+                && addresses.stream()
+                        .allMatch(address ->
+                                OperatorSecret.credentialFor(address, text).isPresent());
+    }
+
+    private static List<InetSocketAddress> resolved(InetSocketAddress server) {
+        try {
+            return Arrays.stream(InetAddress.getAllByName(server.getHostString()))
+                    .map(address -> new InetSocketAddress(address, server.getPort()))
+                    .toList();
+        } catch (UnknownHostException unknown) {
+            return List.of();
         }
     }
 
     private static ShellFailure failure(String reason) {
         return new ShellFailure(ExitStatus.NOT_AUTHORISED, "Cannot use --operator: " + reason);
+    }
+
+    private static final class UnusableSecretException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        private final String reason;
+
+        UnusableSecretException(String reason) {
+            super(reason);
+            this.reason = reason;
+        }
     }
 }

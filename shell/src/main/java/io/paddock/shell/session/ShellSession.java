@@ -180,6 +180,44 @@ public final class ShellSession {
         return open(servers().substring(0, servers().length() - chroot().length()));
     }
 
+    /**
+     * Like {@link #openWithoutRoot()}, for requests that only a trusted operator may send. The session is trusted if this
+     * user can read the data directory of one of the servers. ACLs apply to it as before.
+     */
+    public OtherSession openTrusted() throws KeeperException, InterruptedException {
+        OtherSession ordinary = openWithoutRoot();
+        boolean isKept = false;
+        try {
+            Optional<OtherSession> trusted = openTrustedFor(ordinary.zooKeeper());
+            isKept = trusted.isEmpty();
+            return trusted.orElse(ordinary);
+        } finally {
+            if (!isKept) {
+                ordinary.close();
+            }
+        }
+    }
+
+    /** Sends requests that only a trusted operator may send. */
+    public interface TrustedRequests<T> {
+        T sendWith(ZooKeeper client) throws KeeperException, InterruptedException;
+    }
+
+    /** Runs requests with a client of this shell, or in a session like that of {@link #openTrusted} if that gains trust. */
+    public <T> T trusted(ZooKeeper client, TrustedRequests<T> requests) throws KeeperException, InterruptedException {
+        Optional<OtherSession> trusted = openTrustedFor(client);
+        try {
+            return requests.sendWith(trusted.isPresent() ? trusted.get().zooKeeper() : client);
+        } finally {
+            trusted.ifPresent(OtherSession::close);
+        }
+    }
+
+    private Optional<OtherSession> openTrustedFor(ZooKeeper client) throws KeeperException, InterruptedException {
+        return LocalOperator.asReader((SizeCheckingClient) client, addedCredentials)
+                .map(OtherSession::new);
+    }
+
     private OtherSession open(InetSocketAddress server, String root) {
         ConnectSettings known = settings();
         List<Credential> credentials = new ArrayList<>(known.credentials());

@@ -2,8 +2,10 @@ package io.paddock.shell.session;
 
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -42,6 +44,20 @@ final class SizeCheckingClient extends GatedClient {
     SizeCheckingClient(ConnectSettings settings, Watcher watcher) throws IOException {
         super(settings, watcher);
         this.settings = settings;
+    }
+
+    ConnectSettings settings() {
+        return settings;
+    }
+
+    /** Returns the address of the server, while the client is connected. */
+    Optional<InetSocketAddress> remoteAddress() {
+        return Optional.ofNullable((InetSocketAddress) testableRemoteSocketAddress());
+    }
+
+    /** Returns the address from which the client connects, while it is connected. */
+    Optional<InetSocketAddress> localAddress() {
+        return Optional.ofNullable((InetSocketAddress) testableLocalSocketAddress());
     }
 
     @Override

@@ -83,7 +83,7 @@ public final class Operations implements OperatorActions {
                 + "\nsuper=" + (sender.rights() == Rights.SUPER)
                 + "\nsnapshot.enabled=" + settings.allowsSnapshots()
                 + "\nrestore.enabled=" + settings.allowsRestores() + "\ntrusted=" + sender.isTrusted()
-                + (OperatorRights.isLocal(sender.identities()) ? "\nsecret.file=" + secret.toAbsolutePath() : "")
+                + "\nsecret.file=" + secret.toAbsolutePath()
                 + "\n");
     }
 

@@ -1,13 +1,10 @@
 package io.paddock.server.admin.operations;
 
-import io.netty.util.NetUtil;
 import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Acl;
 import io.paddock.acl.Identity;
-import io.paddock.clients.OperatorSecret;
 import io.paddock.server.admin.operations.Sender.Rights;
 import io.paddock.server.config.OperatorSettings;
-import io.paddock.server.request.audit.AuditLine;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.state.TreeGrants;
 import io.paddock.server.request.state.TreeGrants.Grant;
@@ -17,7 +14,6 @@ import io.paddock.store.FrozenTree;
 import io.paddock.store.StateStore;
 import io.paddock.store.StoreException;
 import io.paddock.tree.Znode;
-import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * Decides who is an operator, for every way into the server: the super user and the identities in {@code
  * paddock.operators}. Without that setting, a client with all permissions on every znode outside {@code /zookeeper} is
  * one too, because it could do the same with ordinary requests. That is not true of the past and of limits, so it is
- * {@linkplain Sender#isTrusted trusted} only on this machine.
+ * {@linkplain Sender#isTrusted trusted} only with {@code paddock.operators=acls}. The address of a client earns it
+ * nothing, because the clients of a tunnel or a sidecar look local too.
  *
  * <p>Thread-safe. That last check scans a frozen tree in a thread of its own, so no other client waits for it. The
  * fields that change belong to that thread.
@@ -60,11 +56,7 @@ public final class OperatorRights {
     private Optional<String> lastRefusing = Optional.empty();
 
     /** @param scans has one thread */
-    public OperatorRights(
-            OperatorSettings settings,
-            PublishedState state,
-            AccessControl rules,
-            Executor scans) {
+    public OperatorRights(OperatorSettings settings, PublishedState state, AccessControl rules, Executor scans) {
         this.rules = rules;
         this.settings = settings;
         this.listed = new Acl(settings.listed());
@@ -121,14 +113,7 @@ public final class OperatorRights {
         if (grant.isEmpty()) {
             return Sender.of(identities, Rights.NONE);
         }
-        boolean isTrusted = settings.isByAcls() || isLocal(identities);
-        return new Sender(identities, isTrusted ? Rights.ACLS : Rights.REMOTE_ACLS, grant);
-    }
-
-    static boolean isLocal(List<Identity> identities) {
-        InetAddress address = NetUtil.createInetAddressFromIpAddressString(
-                AuditLine.address(identities).split("%", 2)[0]);
-        return address != null && !identities.contains(AccessPolicy.PROXIED) && OperatorSecret.isOfThisMachine(address);
+        return new Sender(identities, settings.isByAcls() ? Rights.ACLS : Rights.UNTRUSTED_ACLS, grant);
     }
 
     /** If the tree is open to everybody, the result holds for all clients, so that their number does not matter. */

@@ -1,5 +1,6 @@
 package io.paddock.server.admin.operations;
 
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.admin.operations.RestoreAttempt.Conclusion;
@@ -101,8 +102,11 @@ public final class RestoreCoordinator {
     }
 
     private boolean changesLimits(long version) throws IOException {
-        Bytes saved = UploadedFile.dataOf(ZnodePath.CLIENT_LIMITS, new UnchangedUpload(tree, version));
-        return !limitsIn(saved).equals(limitsIn(tree.data(ZnodePath.CLIENT_LIMITS)));
+        Optional<SavedZnode> saved = UploadedFile.znodeAt(ZnodePath.CLIENT_LIMITS, new UnchangedUpload(tree, version));
+        // As a container or a TTL znode, it would later vanish with the limits.
+        boolean isTransient = saved.filter(znode -> znode.stat().owner() != 0).isPresent();
+        Bytes data = saved.map(SavedZnode::data).map(Bytes::of).orElse(Bytes.EMPTY);
+        return isTransient || !limitsIn(data).equals(limitsIn(tree.data(ZnodePath.CLIENT_LIMITS)));
     }
 
     private static Set<ClientLimit> limitsIn(Bytes data) {

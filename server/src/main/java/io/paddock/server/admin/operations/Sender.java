@@ -3,7 +3,7 @@ package io.paddock.server.admin.operations;
 import io.paddock.acl.Identity;
 import io.paddock.server.request.state.TreeGrants.Grant;
 import io.paddock.server.request.wire.Call;
-import io.paddock.server.request.wire.ReservedRequest;
+import io.paddock.server.security.auth.AccessPolicy;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,9 +17,9 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
     /** The reason for which a client is an operator, with its name in the audit log. */
     public enum Rights {
         NONE("none"),
-        /** Like {@link #ACLS}, but on another machine, so it gets only what ordinary requests could do too. */
-        REMOTE_ACLS("acls"),
-        /** It has all permissions on every znode. */
+        /** It has all permissions on every znode, which does not make it trusted. */
+        UNTRUSTED_ACLS("acls"),
+        /** It has all permissions on every znode, and {@code paddock.operators=acls} trusts such clients. */
         ACLS("acls"),
         /** {@code paddock.operators} lists it. */
         LISTED("listed"),
@@ -47,9 +47,12 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
         return rights != Rights.NONE;
     }
 
-    /** Returns whether the client may also use the past and limits, and see the users of other clients. */
+    /**
+     * Returns whether the client may use the past and limits, and see the users of other clients. A reader of the data
+     * directory may do so even if it is no operator, because that directory has all data.
+     */
     public boolean isTrusted() {
-        return isOperator() && rights != Rights.REMOTE_ACLS;
+        return isNamed() || rights == Rights.ACLS || identities.contains(AccessPolicy.DATA_READER);
     }
 
     boolean maySend(Call.Operate wanted) {

@@ -18,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * The origin of a request. Requests with the same value share a session.
@@ -47,7 +46,7 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
                     Failure.nameOf(ErrorCode.AUTH_FAILED),
                     "log in with a user and a password (HTTP Basic), or with a certificate that has a subject");
         }
-        return new Caller(request.client().getAddress(), marked(proven, request), request.isSecure(), credentials);
+        return new Caller(request.client().getAddress(), proven, request.isSecure(), credentials);
     }
 
     /**
@@ -68,14 +67,7 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
         }
         // Each character of a header is one of its bytes.
         Bytes credentials = hasPassword ? Bytes.of(words[1].getBytes(StandardCharsets.ISO_8859_1)) : Bytes.EMPTY;
-        return new Caller(request.client().getAddress(), marked(proven, request), request.isSecure(), credentials);
-    }
-
-    private static List<Identity> marked(List<Identity> proven, HttpRequest request) {
-        return request.isProxied()
-                ? Stream.concat(proven.stream(), Stream.of(AccessPolicy.PROXIED))
-                        .toList()
-                : proven;
+        return new Caller(request.client().getAddress(), proven, request.isSecure(), credentials);
     }
 
     /**

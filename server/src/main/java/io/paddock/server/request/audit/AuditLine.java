@@ -5,7 +5,6 @@ import io.paddock.acl.AclScheme;
 import io.paddock.acl.DigestIds;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
-import io.paddock.server.security.auth.AccessPolicy;
 import io.paddock.tree.CreateMode;
 import java.util.List;
 import java.util.Locale;
@@ -20,8 +19,7 @@ import java.util.stream.Collectors;
  */
 public record AuditLine(String text) {
 
-    private static final Set<String> NAMELESS =
-            Set.of(AclScheme.SUPER, AclScheme.ANY_SASL, AccessPolicy.PROXIED.scheme());
+    private static final Set<String> NAMELESS = Set.of(AclScheme.SUPER, AclScheme.ANY_SASL);
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
     private static final int EXCERPT_CHARS = 100;
 

@@ -44,7 +44,7 @@ public enum ReservedRequest {
     public enum Senders {
         /** Super users and listed operators. */
         NAMED,
-        /** Operators, except those on other machines that only open ACLs make one. */
+        /** Those, the readers of the data directory, and all operators with {@code paddock.operators=acls}. */
         TRUSTED,
         OPERATORS,
         /** Every client. The ACLs of the znodes decide what it gets. */

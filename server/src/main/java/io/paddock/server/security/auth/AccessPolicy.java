@@ -2,6 +2,7 @@ package io.paddock.server.security.auth;
 
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
+import io.paddock.clients.OperatorSecret;
 import io.paddock.server.security.rules.AccessControl;
 import java.util.HashMap;
 import java.util.List;
@@ -35,8 +36,8 @@ public record AccessPolicy(
      */
     public static final Identity UNCHECKED = new Identity(AclScheme.SUPER, "skipACL");
 
-    /** Marks an HTTP caller whose address is that of a proxy. No ACL matches it. */
-    public static final Identity PROXIED = new Identity("proxy", "");
+    /** The identity of a client that has proven that it can read the data directory. It gives no permission on a znode. */
+    public static final Identity DATA_READER = new Identity("local", OperatorSecret.READER);
 
     /** Copies its arguments. */
     public AccessPolicy {

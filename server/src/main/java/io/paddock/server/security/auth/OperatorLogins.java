@@ -75,6 +75,22 @@ public final class OperatorLogins {
                 .findFirst();
     }
 
+    /** Returns whether credentials are the {@linkplain OperatorSecret#proof proof} for a password that is valid now. */
+    boolean isProof(Bytes credentials, String clientIp) {
+        return provenBy(credentials, clientIp).isPresent();
+    }
+
+    private Optional<Login> provenBy(Bytes credentials, String clientIp) {
+        if (credentials.isNull() || !new String(credentials.array(), UTF_8).startsWith(OperatorSecret.READER + ":")) {
+            return Optional.empty();
+        }
+        return logins.stream()
+                .filter(login -> isYounger(login, FILE_PERIODS))
+                .filter(login ->
+                        isEqual(Bytes.of(OperatorSecret.proof(login.inFile().array(), clientIp)), credentials))
+                .findFirst();
+    }
+
     private boolean isYounger(Login login, int periods) {
         return clockNanos.getAsLong() - login.createdNanos() < periods * periodNanos;
     }
@@ -84,11 +100,20 @@ public final class OperatorLogins {
     }
 
     /** Returns a test of whether a login with these credentials has ended, if they are valid now. */
+    public Optional<BooleanSupplier> endOf(Bytes credentials, String clientIp) {
+        return endOf(credentials).or(() -> provenBy(credentials, clientIp).map(this::endOf));
+    }
+
+    private BooleanSupplier endOf(Login login) {
+        return () -> !isYounger(login, LASTING_PERIODS);
+    }
+
+    /** Does the same for the passwords alone, without their proofs. */
     public Optional<BooleanSupplier> endOf(Bytes credentials) {
         return lasting(credentials)
                 .flatMap(lasting -> logins.stream()
                         .filter(login -> login.lasting().equals(lasting))
                         .findFirst())
-                .map(login -> () -> !isYounger(login, LASTING_PERIODS));
+                .map(this::endOf);
     }
 }

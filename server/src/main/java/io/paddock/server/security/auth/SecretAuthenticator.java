@@ -6,7 +6,7 @@ import io.paddock.clients.OperatorSecret;
 import io.paddock.tree.Bytes;
 import java.util.Optional;
 
-/** Recognizes the {@link OperatorSecret} among digest credentials. */
+/** Recognizes the {@link OperatorSecret} and its proofs among digest credentials. */
 final class SecretAuthenticator implements Authenticator {
 
     /** Names the client in logs. Neither the secret nor its hash becomes an identity, because the Raft log has those. */
@@ -34,6 +34,9 @@ final class SecretAuthenticator implements Authenticator {
     public Proof prove(Bytes credentials, String address) {
         if (logins.lasting(credentials).isPresent()) {
             return Proof.of(new Identity(AclScheme.SUPER, ""), HOLDER);
+        }
+        if (logins.isProof(credentials, address)) {
+            return Proof.of(AccessPolicy.DATA_READER);
         }
         return users.map(digest -> digest.prove(credentials, address)).orElse(Proof.FAILED);
     }

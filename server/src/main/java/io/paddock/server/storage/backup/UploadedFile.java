@@ -2,15 +2,17 @@ package io.paddock.server.storage.backup;
 
 import io.paddock.backupfile.BackupReader;
 import io.paddock.backupfile.ReadingRules;
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.process.Progress;
-import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.Optional;
 
 /**
  * A file that an operator has uploaded into the tree, in parts: the children of {@link ZnodePath#UPLOAD}, whose names are
@@ -57,17 +59,17 @@ public final class UploadedFile extends InputStream {
         return ZnodePath.withSuffix(ZnodePath.UPLOAD + "/", part);
     }
 
-    /** Returns the data of a znode in the current upload, which must be verified. It is empty if there is no such znode. */
-    public static Bytes dataOf(String path, CurrentTree tree) throws IOException {
-        AtomicReference<Bytes> found = new AtomicReference<>(Bytes.EMPTY);
+    /** Returns a znode of the current upload, which must be verified. */
+    public static Optional<SavedZnode> znodeAt(String path, CurrentTree tree) throws IOException {
+        List<SavedZnode> found = new ArrayList<>();
         try (BackupReader backup = new BackupReader(new UploadedFile(tree), ReadingRules.ANY_SIZE)) {
             backup.read(znode -> {
-                if (znode.path().equals(path) && znode.length() > 0) {
-                    found.set(Bytes.of(znode.data()));
+                if (znode.path().equals(path)) {
+                    found.add(znode);
                 }
             });
         }
-        return Objects.requireNonNull(found.get());
+        return found.stream().findFirst();
     }
 
     /** Opens the next part if necessary. A missing part ends the file. */

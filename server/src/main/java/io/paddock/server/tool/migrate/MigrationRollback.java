@@ -59,7 +59,7 @@ final class MigrationRollback {
     /** Only these concern the replicated state. Backups and log files stay. */
     private static final Pattern OWN = Pattern.compile(
             "checkpoints|changes|past-replay|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries(?:\\.copy)?"
-                    + "|store\\.replaced|diverged|store-is-damaged|recovery-order|store-is-behind|replacement|operator-secret(?:\\.tmp)?|open-operators|purged|imported|"
+                    + "|store\\.replaced|diverged|store-is-damaged|recovery-order|store-is-behind|replacement|operator-secret(?:\\.tmp|\\.html)?|open-operators|purged|imported|"
                     + TakeoverFiles.AUTHENTICATION + "|" + TakeoverFiles.DECISION);
 
     private static final long EPOCH_STEP = 100_000;

@@ -2,6 +2,9 @@ import {check, logIn, login, rights, user} from './api.js';
 import {field, notify, openDialog} from './dialog.js';
 import {element} from './dom.js';
 
+const SECRET_USER = 'operator-secret';
+const LOGIN_PAGE = 'operator-secret.html';
+
 /** The server knows no list of users, so it accepts every password. Only the rights show a wrong one. */
 function describe() {
   if (rights().super) {
@@ -9,14 +12,15 @@ function describe() {
   }
   const meaning = `ACLs decide which znodes you may read and change. ${rights().operator
     ? 'You may also end sessions and save backups.' : 'Only operators may end sessions and save backups.'}`;
-  return ['super', 'operator-secret'].includes(user())
+  return ['super', SECRET_USER].includes(user())
     ? {role: 'Not the super user', meaning: `The password is wrong or has expired, or the server has no super user. ${meaning}`, isMistake: true}
     : {role: rights().operator ? 'Operator' : 'No operator', meaning};
 }
 
 /** Returns the hint for a user who may not do what `action` describes. */
 export function operatorsOnly(action) {
-  return element('p.hint', {}, 'Only the super user and users in ', element('code', {}, 'paddock.operators'), ` may ${action}.`);
+  return element('p.hint', {}, 'Only the super user and users in ', element('code', {}, 'paddock.operators'), ` may ${action}.`,
+    ' If you run this server, open ', element('code', {}, LOGIN_PAGE), ' in its data directory.');
 }
 
 /** Makes the button in the header log in and out, and shows the rights of the user in `label`. */
@@ -33,6 +37,20 @@ export function connectLogin(button, label) {
   show();
 }
 
+/** Logs in if the page in the server's data directory has put a password into the address, and removes it from there. */
+export async function followLoginLink() {
+  const [, password] = /^#login=(.*)$/.exec(location.hash) ?? [];
+  if (password === undefined) {
+    return;
+  }
+  history.replaceState(null, '', '#/');
+  const {password: lasting, ...granted} = await check(SECRET_USER, password);
+  if (lasting) {
+    logIn(SECRET_USER, lasting, granted);
+  }
+  notify(lasting ? 'You are logged in as the super user.' : `This link has expired. Open ${LOGIN_PAGE} in the data directory again.`);
+}
+
 /** Asks for a user and a password. */
 export function openLogin() {
   openDialog({
@@ -41,8 +59,9 @@ export function openLogin() {
       element('p', {}, 'Any user and password work where ACLs are open. The console forgets them when you close or reload this page.'),
       field('User', element('input', {name: 'user', autocomplete: 'username', required: true, autofocus: true, pattern: '[^:]+'})),
       field('Password', element('input', {name: 'password', type: 'password', autocomplete: 'current-password'})),
-      element('p.hint', {}, 'To manage this server, log in as ', element('code', {}, 'operator-secret'),
-        '. The password is at the end of the file with that name in its data directory, after the last colon. It changes every two minutes.'),
+      element('p.hint', {}, 'To manage this server, open ', element('code', {}, LOGIN_PAGE),
+        ' in its data directory. From another machine, log in as ', element('code', {}, SECRET_USER),
+        ', with the password after the last colon in the file of that name. It changes every two minutes.'),
     ],
     action: 'Log in',
     async submit(form, {signal}) {

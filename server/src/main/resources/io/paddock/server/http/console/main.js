@@ -3,7 +3,7 @@ import {notify} from './dialog.js';
 import {messageOf} from './failure.js';
 import {followHealth} from './health.js';
 import {showLoad} from './load.js';
-import {connectLogin} from './login.js';
+import {connectLogin, followLoginLink} from './login.js';
 import {element, fill} from './dom.js';
 import {followServers, showEnsemble} from './ensemble.js';
 import {showSessions} from './sessions.js';
@@ -24,6 +24,7 @@ const place = document.getElementById('view');
 let current;
 
 function route() {
+  followLoginLink().catch(failure => notify(messageOf(failure)));
   const [, name = 'ensemble', rest = ''] = /^#\/([a-z]+)(.*)$/.exec(location.hash) ?? [];
   const next = VIEWS[name] ?? VIEWS.ensemble;
   const address = decoded(rest);

@@ -220,7 +220,7 @@ final class SnapshotRestore {
         answeredNanos = begin;
         try {
             while (true) {
-                try (OtherSession server = call.session().openWithoutRoot()) {
+                try (OtherSession server = call.session().openTrusted()) {
                     return awaitOutcome(server, upload, begin);
                 } catch (KeeperException.ConnectionLossException
                         | KeeperException.SessionExpiredException

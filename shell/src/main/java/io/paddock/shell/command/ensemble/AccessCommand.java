@@ -51,7 +51,7 @@ public final class AccessCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         List<String> words = call.argumentsFrom(0);
         if (words.equals(List.of("denials"))) {
-            try (OtherSession server = call.session().openWithoutRoot()) {
+            try (OtherSession server = call.session().openTrusted()) {
                 new DenialReport(OperatorRequest.lines(server, "denials")).print(call.output());
             }
             return;
@@ -75,7 +75,9 @@ public final class AccessCommand implements ShellCommand {
             throws KeeperException, InterruptedException {
         String text = String.join(
                 "\n", Stream.concat(Stream.of(path), identities.stream()).toList());
-        try (OtherSession server = call.session().openWithoutRoot()) {
+        try (OtherSession server = identities.isEmpty()
+                ? call.session().openWithoutRoot()
+                : call.session().openTrusted()) {
             return OperatorRequest.lines(
                     server, "access/" + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)));
         } catch (KeeperException.BadArgumentsException rejected) {

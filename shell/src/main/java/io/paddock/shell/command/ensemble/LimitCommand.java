@@ -68,7 +68,7 @@ public final class LimitCommand implements ShellCommand {
             case "remove" -> client(call);
             default -> "";
         };
-        try (OtherSession server = call.session().openWithoutRoot()) {
+        try (OtherSession server = call.session().openTrusted()) {
             if (!argument.isEmpty()) {
                 call.session().writes().explain("The limit may have changed; 'limit' lists the limits.");
                 send(call, server, action.equals("remove") ? "removed-limit" : "limit", argument);
@@ -132,7 +132,7 @@ public final class LimitCommand implements ShellCommand {
             throw call.usage(INVALID);
         } catch (KeeperException.InvalidACLException e) {
             throw ShellFailure.refused(
-                    "This would block you too. Use 'limit slow', or log in with --auth as the super user or an identity in paddock.operators");
+                    "This would block you too. Use 'limit slow', or add --operator, or log in with --auth as the super user or an identity in paddock.operators");
         } catch (KeeperException.QuotaExceededException e) {
             throw ShellFailure.refused("There are too many limits: remove one, or use an address range");
         } catch (KeeperException.NodeExistsException e) {

@@ -27,6 +27,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 
 /** Prints the holders and waiters of the locks in a subtree. */
 public final class LocksCommand implements ShellCommand {
@@ -165,9 +166,8 @@ public final class LocksCommand implements ShellCommand {
             throws KeeperException, InterruptedException {
         List<String> lines = new ArrayList<>();
         try {
-            for (int begin = 0; begin < ids.size(); begin += SESSIONS_MAX) {
-                lines.addAll(ServerExtension.sessions(
-                        call.zooKeeper(), ids.subList(begin, Math.min(ids.size(), begin + SESSIONS_MAX))));
+            if (!ids.isEmpty()) {
+                lines.addAll(call.session().trusted(call.zooKeeper(), client -> describe(client, ids)));
             }
         } catch (KeeperException.NoAuthException noOperator) {
             call.output().remark("Only operators see the clients: log in with --auth");
@@ -175,6 +175,16 @@ public final class LocksCommand implements ShellCommand {
             call.output().remark("This server does not name the clients; look for their sessions in '4lw cons'");
         }
         return new SessionClients(lines);
+    }
+
+    private static List<String> describe(ZooKeeper client, List<String> ids)
+            throws KeeperException, InterruptedException {
+        List<String> lines = new ArrayList<>();
+        for (int begin = 0; begin < ids.size(); begin += SESSIONS_MAX) {
+            lines.addAll(
+                    ServerExtension.sessions(client, ids.subList(begin, Math.min(ids.size(), begin + SESSIONS_MAX))));
+        }
+        return lines;
     }
 
     private static void print(Invocation call, Map<String, List<Row>> locks, SessionClients clients) {

@@ -74,7 +74,7 @@ public final class SessionsCommand implements ShellCommand {
 
     private static List<String> read(Invocation call) throws KeeperException, InterruptedException {
         List<String> lines = new ArrayList<>();
-        try (OtherSession server = call.session().openWithoutRoot()) {
+        try (OtherSession server = call.session().openTrusted()) {
             List<String> page = OperatorRequest.lines(server, "sessions");
             for (List<Row> rows = rows(page); !rows.isEmpty(); rows = rows(page)) {
                 lines.addAll(page);

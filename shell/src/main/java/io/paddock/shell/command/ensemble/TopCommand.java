@@ -106,7 +106,7 @@ public final class TopCommand implements ShellCommand {
     }
 
     private static List<String> read(Invocation call) throws KeeperException, InterruptedException {
-        try (OtherSession server = call.session().openWithoutRoot()) {
+        try (OtherSession server = call.session().openTrusted()) {
             return OperatorRequest.lines(server, "top");
         }
     }

@@ -18,10 +18,12 @@ import io.paddock.cluster.wire.Request;
 import io.paddock.cluster.wire.Requests;
 import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException.Code;
@@ -367,8 +369,12 @@ final class AccessRulesTest {
                 .containsPattern("2 +digest:bob +/tenants/bob +cdrwa")
                 .doesNotContain(idOf("bob"), "ann");
         assertThat(shell("ann", "access")).contains("/tenants/ann").doesNotContain("bob");
-        assertThat(shell("ann", "access", "digest:bob")).contains("Only an operator");
-        assertThat(shell("ann", "access", "denials")).contains("Only an operator");
+        // The command 'access' would prove that this test can read the data directory.
+        String ofBob = "access/" + HexFormat.of().formatHex("/\ndigest:bob".getBytes(StandardCharsets.UTF_8));
+        for (String request : List.of(ofBob, "denials")) {
+            assertThat(shell("ann", "get", "/zookeeper/paddock/" + request)).contains("Insufficient permission");
+        }
+        assertThat(shell("ann", "access", "digest:bob")).contains("/tenants/bob");
         assertThat(shell("super", "access", "digest:bob:password")).contains("without a password");
     }
 

@@ -139,17 +139,18 @@ final class HttpWays {
 
     private static Way replaying(String name, String rest) {
         String line = "GET /v1/" + name + KAFKA + rest;
-        return new Way("route GET /v1/" + name + "/{path}", Gate.HTTP_LOGIN, Who.OPERATORS, (caller, server) -> {
-            Seen seen = send(caller, server, line, "");
-            while (seen.text().contains("\"reading\"")) {
-                seen = send(
-                        caller,
-                        server,
-                        line + seen.text().replaceFirst("(?s).*\"reading\" : \"(\\d+).*", "&reading=$1"),
-                        "");
-            }
-            return seen;
-        });
+        return new Way(
+                "route GET /v1/" + name + "/{path}", Gate.HTTP_LOGIN, Who.TRUSTED_OPERATORS, (caller, server) -> {
+                    Seen seen = send(caller, server, line, "");
+                    while (seen.text().contains("\"reading\"")) {
+                        seen = send(
+                                caller,
+                                server,
+                                line + seen.text().replaceFirst("(?s).*\"reading\" : \"(\\d+).*", "&reading=$1"),
+                                "");
+                    }
+                    return seen;
+                });
     }
 
     private static Seen putAcl(Caller caller, GuardedServer server, String query) throws Exception {
@@ -210,26 +211,26 @@ final class HttpWays {
     private static List<Way> clients() {
         return List.of(
                 route("GET /v1/locks/{path}", Who.READERS, server -> KAFKA),
-                route("GET /v1/limits", Who.OPERATORS, server -> ""),
+                route("GET /v1/limits", Who.TRUSTED_OPERATORS, server -> ""),
                 new Way(
                         "route PUT /v1/limits",
                         Gate.HTTP_LOGIN,
-                        Who.OPERATORS,
+                        Who.TRUSTED_OPERATORS,
                         (caller, server) ->
                                 send(caller, server, "PUT /v1/limits", "{\"client\":\"digest:absent\",\"rate\":0}")),
-                route("DELETE /v1/limits", Who.OPERATORS, server -> {
+                route("DELETE /v1/limits", Who.TRUSTED_OPERATORS, server -> {
                     ReservedPathWays.set(server.root(), "limit", "rate=0 digest:absent");
                     return "?client=digest:absent";
                 }),
                 new Way(
                         "route GET /v1/sessions, the users",
                         Gate.HTTP_LOGIN,
-                        Who.OPERATORS,
+                        Who.TRUSTED_OPERATORS,
                         (caller, server) -> containing("digest:", send(caller, server, "GET /v1/sessions", ""))),
                 new Way(
                         "route GET /v1/top, the users",
                         Gate.HTTP_LOGIN,
-                        Who.OPERATORS,
+                        Who.TRUSTED_OPERATORS,
                         (caller, server) -> containing("digest:", send(caller, server, "GET /v1/top", ""))));
     }
 

@@ -133,6 +133,45 @@ final class OpenTreeTest {
     }
 
     @Test
+    void aStrangerOnThisMachineNeitherReadsDeletedDataNorBlocksOthers() throws Exception {
+        assertThat(get(stranger, "rights")).contains("operator=true", "trusted=false");
+
+        assertRefused(() -> get(stranger, "past/log,1h"));
+        assertRefused(() -> get(stranger, "sessions"));
+        assertRefused(() -> set(stranger, "limit", "rate=0 digest:shop"));
+    }
+
+    @Test
+    void aReaderOfTheDataDirectoryUndoesAMistakeButPassesNoAcl() throws Exception {
+        EmbeddedShell shell = new EmbeddedShell(shared.connectString(), "");
+        plant("/secret");
+        shell.run("create", "/mistake", "before");
+        String zxid = "0x" + Long.toHexString(root.exists("/mistake", false).getCzxid());
+
+        assertThat(shell.run("-c", "delete /mistake; restore /mistake --yes --no-backup --at " + zxid + "; whoami"))
+                .doesNotContain("operator-");
+
+        assertThat(shell.run("-c", "get /mistake; delete /mistake")).contains("before");
+        for (String command : List.of("get /secret --at " + zxid, "get /secret", "set /secret x")) {
+            assertThat(shell.run(status -> status == 4, "--keep-going", "-c", "limit; " + command))
+                    .doesNotContain(SECRET);
+        }
+    }
+
+    @Test
+    void aStrangerCannotDeleteLimitsWhoseAclsAreOpen() throws Exception {
+        set(root, "limit", "rate=0 digest:shop");
+        root.setACL(ROOT + "/client-limits", Ids.OPEN_ACL_UNSAFE, -1);
+        root.setACL(ROOT, Ids.OPEN_ACL_UNSAFE, -1);
+
+        assertRefused(() -> stranger.delete(ROOT + "/client-limits", -1));
+        assertRefused(() -> stranger.delete(ROOT + "/tree" + ROOT, -1));
+
+        assertThat(get(root, "limits")).contains("digest:shop");
+        set(root, "removed-limit", "digest:shop");
+    }
+
+    @Test
     void aFrozenTreeIsRefusedOnceOneOfItsZnodesWasProtected() throws Exception {
         root.create("/secret", SECRET.getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         String id = freeze(stranger);

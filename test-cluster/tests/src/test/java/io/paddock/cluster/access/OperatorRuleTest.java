@@ -1,14 +1,13 @@
 package io.paddock.cluster.access;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.acl.DigestIds;
+import io.paddock.clients.OperatorSecret;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
-import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.migration.ZooKeeperImport;
@@ -18,8 +17,6 @@ import io.paddock.cluster.wire.Handshake;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Requests;
 import io.paddock.cluster.workload.OfficialClient;
-import io.paddock.command.ControlCodec;
-import io.paddock.command.ControlRecord;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.shell.EmbeddedShell;
@@ -32,7 +29,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -47,7 +43,7 @@ final class OperatorRuleTest {
 
     private static final String HERE = "127.0.0.1";
 
-    /** No interface has this address, so the server takes it for another machine's. */
+    /** Sidecar proxies connect from this address, which no interface has. */
     private static final String ELSEWHERE = "127.0.0.6";
 
     private static final String ANN = "ann:password";
@@ -89,7 +85,8 @@ final class OperatorRuleTest {
                 assertThat(health).contains("Operators are the super user");
                 server.stop();
                 String password = secret.substring(secret.indexOf(':') + 1);
-                assertThat(DiskSearch.find(server.dataFolder(), password)).containsExactly(file);
+                assertThat(DiskSearch.find(server.dataFolder(), password))
+                        .containsExactlyInAnyOrder(file, file.resolveSibling("operator-secret.html"));
                 assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                         .isEqualTo("rw-------");
                 assertThat(Files.readString(server.log())).doesNotContain(password);
@@ -102,24 +99,27 @@ final class OperatorRuleTest {
     }
 
     @Test
-    void aRemoteOperatorRestoresOnlyABackupWithThePresentLimits(@TempDir Path directory) throws Exception {
+    void anUntrustedOperatorRestoresOnlyABackupWithThePresentLimits(@TempDir Path directory) throws Exception {
         try (LocalEnsemble ensemble =
                 LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded())) {
             server = ensemble.server(1);
             Path free = directory.resolve("free");
             Path blocking = directory.resolve("blocking");
-            new EmbeddedShell(server.connectString(), "")
-                    .run(
-                            "-c",
-                            "limit block digest:shop; snapshot save %s; limit remove digest:shop; snapshot save %s"
-                                    .formatted(blocking, free));
+            EmbeddedShell shell = new EmbeddedShell(server.connectString(), "");
+            shell.run(
+                    "-c",
+                    "limit block digest:shop; snapshot save %s; limit remove digest:shop; snapshot save %s"
+                            .formatted(blocking, free));
 
-            assertThat(restoreFromElsewhere(blocking)).contains("last.restored=false", "other client limits");
-            assertThat(restoreFromElsewhere(free)).contains("last.restored=true");
+            assertThat(restoreWithoutLogin(blocking)).contains("last.restored=false", "other client limits");
+            assertThat(restoreWithoutLogin(free)).contains("last.restored=true");
+            assertThat(shell.run("snapshot", "restore", "--yes", blocking.toString()))
+                    .as("a reader of the data directory")
+                    .contains("Restored");
         }
     }
 
-    private String restoreFromElsewhere(Path file) throws Exception {
+    private String restoreWithoutLogin(Path file) throws Exception {
         Stat upload = new Stat();
         try (OfficialClient client = OfficialClient.connect(server.connectString(), 40_000)) {
             if (client.zookeeper().exists(ZnodePath.UPLOAD, false) != null) {
@@ -136,7 +136,7 @@ final class OperatorRuleTest {
                             CreateMode.PERSISTENT_SEQUENTIAL);
         }
         Supplier<String> outcome = () -> EmbeddedShell.outputOf(server.connectString(), "get", ROOT + "restore");
-        try (RawClient client = RawClient.connectFrom(ELSEWHERE, server.address())) {
+        try (RawClient client = RawClient.connectFrom(HERE, server.address())) {
             assertThat(client.handshake(Handshake.forNewSession(40_000), soon()))
                     .isPresent();
             client.send(Requests.setData(1, ROOT + "restore", String.valueOf(upload.getCzxid())));
@@ -168,19 +168,32 @@ final class OperatorRuleTest {
             for (String login : List.of(ANN, secret, earlierSecret)) {
                 boolean isNamed = login.equals(secret) || (login.equals(ANN) && setting.equals(LISTED));
                 boolean isOperator = isNamed || (isOpen && !setting.equals(LISTED));
-                boolean isTrustedElsewhere = isNamed || (isOperator && setting.equals("acls"));
+                boolean isTrusted = isNamed || (isOperator && setting.equals("acls"));
                 String place = "setting '" + setting + "', open " + isOpen + ", " + login;
 
-                assertThat(admitted(HERE, login)).as(place).isEqualTo(expected(isOperator, isOperator, isNamed));
-                assertThat(admitted(ELSEWHERE, login))
-                        .as(place)
-                        .isEqualTo(expected(isOperator, isTrustedElsewhere, isNamed));
-                assertThat(isAdmitted(login, "HTTP/1.1")).as(place).isEqualTo(isOperator);
-                for (String proxy : List.of("HTTP/1.0", "HTTP/1.1\r\nX-Forwarded-For: 127.0.0.1")) {
-                    assertThat(isAdmitted(login, proxy)).as(place).isEqualTo(isTrustedElsewhere);
+                for (String source : List.of(HERE, ELSEWHERE)) {
+                    assertThat(admitted(source, login))
+                            .as(place + " from " + source)
+                            .isEqualTo(expected(isOperator, isTrusted, isNamed));
+                }
+                for (String form : List.of("HTTP/1.1", "HTTP/1.0", "HTTP/1.1\r\nX-Forwarded-For: 127.0.0.1")) {
+                    assertThat(isAdmitted(login, form)).as(place).isEqualTo(isTrusted);
                 }
             }
+            boolean isOperatorByAcls = isOpen && !setting.equals(LISTED);
+            boolean isTrustedByAcls = isOperatorByAcls && setting.equals("acls");
+            assertThat(admitted(HERE, proof(secret))).isEqualTo(expected(isOperatorByAcls, true, false));
+            assertThat(admitted(ELSEWHERE, proof(secret)))
+                    .as("a proof from another address")
+                    .isEqualTo(expected(isOperatorByAcls, isTrustedByAcls, false));
+            assertThat(admitted(HERE, proof(earlierSecret)))
+                    .isEqualTo(expected(isOperatorByAcls, isTrustedByAcls, false));
+            shell.run("-c", "log /; limit; sessions");
         }
+    }
+
+    private static String proof(String secret) {
+        return new String(OperatorSecret.proof(secret.getBytes(UTF_8), HERE), UTF_8);
     }
 
     private static List<Boolean> expected(boolean isOperator, boolean isTrusted, boolean isNamed) {

@@ -52,7 +52,7 @@ final class ReservedPathWays {
                 way("path BACKUP", Who.OPERATORS, (client, server) -> set(client, "backup", "")),
                 way("path SNAPSHOT", Who.OPERATORS, (client, server) -> parts(client, freeze(client)))
                         .showingSecret(),
-                way("path PAST", Who.OPERATORS, ReservedPathWays::past).showingSecret(),
+                way("path PAST", Who.TRUSTED_OPERATORS, ReservedPathWays::past).showingSecret(),
                 way(
                         "path PURGE",
                         Who.NAMED_OPERATORS,
@@ -71,8 +71,11 @@ final class ReservedPathWays {
     private static List<Way> ofClients() {
         String stored = ROOT + "/client-limits";
         return List.of(
-                way("path SET_LIMIT", Who.OPERATORS, (client, server) -> set(client, "limit", "rate=0 digest:absent")),
-                way("path LIMITS", Who.OPERATORS, (client, server) -> get(client, "limits")),
+                way(
+                        "path SET_LIMIT",
+                        Who.TRUSTED_OPERATORS,
+                        (client, server) -> set(client, "limit", "rate=0 digest:absent")),
+                way("path LIMITS", Who.TRUSTED_OPERATORS, (client, server) -> get(client, "limits")),
                 way("opcode SET_DATA, the limits", Who.NOBODY, (client, server) -> client.setData(stored, NO_DATA, -1)),
                 way("opcode DELETE, the limits", Who.NOBODY, (client, server) -> delete(client, stored)),
                 way(
@@ -81,20 +84,20 @@ final class ReservedPathWays {
                         (client, server) -> delete(client, ROOT + "/tree" + stored)),
                 way(
                         "path REMOVE_LIMIT",
-                        Who.OPERATORS,
+                        Who.TRUSTED_OPERATORS,
                         (client, server) -> set(client, "removed-limit", "digest:absent"),
                         Code.NONODE),
-                way("path DENIALS", Who.OPERATORS, (client, server) -> get(client, "denials")),
+                way("path DENIALS", Who.TRUSTED_OPERATORS, (client, server) -> get(client, "denials")),
                 way("path ACCESS", Who.EVERYBODY, (client, server) -> get(client, "access")),
                 way(
                         "path ACCESS, of another identity",
-                        Who.OPERATORS,
+                        Who.TRUSTED_OPERATORS,
                         (client, server) ->
                                 get(client, "access/" + HexFormat.of().formatHex("/\nsasl:solr".getBytes(UTF_8)))),
-                way("path SESSIONS", Who.OPERATORS, (client, server) -> get(client, "sessions")),
+                way("path SESSIONS", Who.TRUSTED_OPERATORS, (client, server) -> get(client, "sessions")),
                 way(
                         "path TOP, the users",
-                        Who.OPERATORS,
+                        Who.TRUSTED_OPERATORS,
                         (client, server) -> refusedUnless(get(client, "top").contains("digest:"), "")));
     }
 

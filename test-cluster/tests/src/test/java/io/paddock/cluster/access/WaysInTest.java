@@ -189,8 +189,8 @@ final class WaysInTest {
                 grant.equals(KAFKA + " cdrwa")
                         || (grant.equals(KAFKA + " rw") && way.name().matches(SETS_DATA));
             case USERS_OF_ROOT, FINDERS -> false;
-            case OPERATORS -> !way.name().matches("path PAST|route GET /v1/(log|past)/.*");
-            case NOBODY, SUPER_USER, NAMED_OPERATORS, EVERYBODY -> true;
+            case TRUSTED_OPERATORS -> !way.name().matches("path PAST|route GET /v1/(log|past)/.*");
+            case NOBODY, SUPER_USER, NAMED_OPERATORS, OPERATORS, EVERYBODY -> true;
         };
     }
 

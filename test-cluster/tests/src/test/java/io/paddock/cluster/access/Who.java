@@ -8,6 +8,8 @@ enum Who {
     SUPER_USER,
     /** The super user and listed operators. */
     NAMED_OPERATORS,
+    /** Those that may use the past and limits. Neither ACLs nor its address make a caller one. */
+    TRUSTED_OPERATORS,
     OPERATORS,
     /** Those with all permissions on {@code /kafka}. */
     OWNERS,
@@ -29,7 +31,7 @@ enum Who {
                 server.listsOperators()
                         ? Set.of(Caller.SUPER_USER, Caller.LISTED_OPERATOR).contains(caller)
                         : isAdministrator;
-            case NAMED_OPERATORS ->
+            case NAMED_OPERATORS, TRUSTED_OPERATORS ->
                 caller == Caller.SUPER_USER || (server.listsOperators() && caller == Caller.LISTED_OPERATOR);
             case OWNERS -> isAdministrator || caller == Caller.OWNER;
             case READERS -> isAdministrator || caller == Caller.OWNER || caller == Caller.READER;

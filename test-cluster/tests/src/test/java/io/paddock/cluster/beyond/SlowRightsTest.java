@@ -43,7 +43,7 @@ final class SlowRightsTest {
                 .map(word -> word.replace("FILE", folder.resolve("backup").toString()))
                 .toArray(String[]::new);
         try (LocalEnsemble ensemble = LocalEnsemble.start(
-                        EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded());
+                        EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded().withConfig("paddock.operators", "acls"));
                 OfficialClient holder = OfficialClient.connect(ensemble.connectString(), 40_000);
                 HoldingRelay relay = new HoldingRelay(ensemble.server(1).address());
                 Socket down = new Socket()) {

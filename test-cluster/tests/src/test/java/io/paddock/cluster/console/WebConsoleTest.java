@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -232,6 +233,18 @@ final class WebConsoleTest {
 
         browser.go("#/ensemble");
         browser.find(".backups button", "Save a backup");
+    }
+
+    @Test
+    void thePageInTheDataDirectoryLogsInAndLeavesNoPasswordInTheAddress() throws Exception {
+        Path page = ensemble.server(1).dataFolder().resolve("operator-secret.html");
+
+        browser.open(page.toUri().toString());
+
+        browser.find("#rights", "Super user");
+        assertThat(browser.run("return location.hash + document.referrer")).isEqualTo("#/");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(page)))
+                .isEqualTo("rw-------");
     }
 
     @Test

@@ -48,6 +48,7 @@ final class ClientLimitsTest {
     @BeforeAll
     static void start() throws Exception {
         ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3)
+                .withConfig("paddock.operators", "acls")
                 .embedded()
                 .withSteadyLeader()
                 .withConfig("audit.enable", "true")

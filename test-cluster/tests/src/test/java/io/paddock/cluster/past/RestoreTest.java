@@ -53,8 +53,10 @@ final class RestoreTest {
 
     @BeforeAll
     static void start() throws Exception {
-        ensemble = LocalEnsemble.start(
-                EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded().withConfig("paddock.diskReserveBytes", "0"));
+        ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                .embedded()
+                .withConfig("paddock.diskReserveBytes", "0")
+                .withConfig("paddock.operators", "acls"));
         client = OfficialClient.connect(ensemble.connectString(), 40_000);
         operator = new EmbeddedShell(ensemble.connectString(), "ops:secret");
         deploy = new EmbeddedShell(ensemble.connectString(), "deploy:secret");

@@ -44,8 +44,9 @@ final class LimitedFlood {
     Facts run() throws InterruptedException {
         for (int round = 1; round <= plan.rounds(); round++) {
             for (OwnServers side : plan.sides()) {
-                try (OwnServers servers =
-                        side.with(side.setup().withSize(plan.amounts().servers().orElse(3)))) {
+                try (OwnServers servers = side.with(side.setup()
+                        .withSize(plan.amounts().servers().orElse(3))
+                        .with("paddock.operators", "acls"))) {
                     servers.start();
                     compare(servers);
                 } catch (IOException | KeeperException e) {
