@@ -392,9 +392,11 @@ final class ClientLimitsTest {
     }
 
     @Test
-    void setquotaWarnsThatTheServersDoNotEnforceIt() {
+    void setquotaRejectsAHardLimitThatTheServersDoNotEnforce() {
         shell(1, "create /quota");
 
-        assertThat(shell(1, "setquota -N 5 /quota")).contains("rejects no writes", "enforceQuota=true");
+        assertThat(shellAs("ann:pw", 1, "setquota -N 5 /quota", status -> status == 1))
+                .contains("enforce no hard limit", "enforceQuota=true");
+        assertThat(shell(1, "setquota -n 5 /quota")).contains("rejects no writes");
     }
 }
