@@ -1,5 +1,7 @@
 package io.paddock.server.config;
 
+import java.util.List;
+
 import io.paddock.acl.AclScheme;
 import io.paddock.server.config.SettingSource.Setting;
 import java.util.Map;
@@ -22,6 +24,7 @@ final class RestrictionReview {
             Map.entry(AdminServerSettings.CLIENT_AUTH, "false"),
             Map.entry("admin.restore.enabled", "true"),
             Map.entry("admin.snapshot.enabled", "true"),
+            Map.entry("audit.enable", "false"),
             Map.entry(ENFORCE, "false"),
             Map.entry(AuthSettings.ACCESS_RULES, ""),
             Map.entry(OperatorSettings.OPERATORS, ""),
@@ -34,6 +37,20 @@ final class RestrictionReview {
             Map.entry("ssl.quorum.crl", "false"),
             Map.entry("ssl.quorum.ocsp", "false"),
             Map.entry("sslQuorum", "false")));
+
+    /** Further restrictions, which matter only if the server has the port that they are for. */
+    private static final List<String> PORT_RESTRICTIONS = List.of(
+            "admin.serverAddress",
+            "clientPortAddress",
+            "metricsProvider.httpHost",
+            "secureClientPortAddress",
+            "ssl.ciphersuites",
+            "ssl.clientHostnameVerification",
+            "ssl.enabledProtocols",
+            "ssl.quorum.ciphersuites",
+            "ssl.quorum.clientHostnameVerification",
+            "ssl.quorum.enabledProtocols",
+            "ssl.trustStore.location");
 
     private final ServerConfig config;
     private final SettingSource source;
@@ -166,12 +183,33 @@ final class RestrictionReview {
         for (Setting unknown : source.unknown()) {
             Optional<String> meant = Spelling.closest(unknown.key(), RESTRICTIONS.keySet())
                     .filter(name -> isMissing(name) && !isOneOf(unknown, "", RESTRICTIONS.get(name)));
-            if (meant.filter(this::wouldProtect).isPresent()) {
-                // Without the value, which may be a secret.
-                throw new ConfigException(unknown.origin() + ": " + unknown.key()
-                        + " is not understood, so it would not restrict access; did you mean " + meant.get() + "?");
+            Optional<String> restriction = meant.filter(this::wouldProtect)
+                    .or(() -> Spelling.closest(unknown.key(), PORT_RESTRICTIONS)
+                            .filter(name -> isMissing(name) && config.isInUse(name))
+                            .filter(name -> !isOneOf(unknown, "false", HostPort.ANY_HOST)));
+            // The messages leave out the value, which may be a secret.
+            String problem = unknown.origin() + ": " + unknown.key() + " is not understood";
+            if (restriction.isPresent()) {
+                throw new ConfigException(
+                        problem + ", so it would not restrict access; did you mean " + restriction.get() + "?");
+            }
+            if (Spelling.begins(unknown.key(), "paddock")) {
+                throw new ConfigException(problem + ", and may be meant to restrict access; " + adviceFor(unknown));
             }
         }
+    }
+
+    private static String adviceFor(Setting unknown) {
+        List<String> names = SettingTable.all().stream()
+                .map(SettingDefinition::name)
+                .filter(name -> name.startsWith(SettingSource.PADDOCK_PREFIX))
+                .toList();
+        return Spelling.closest(unknown.key(), names)
+                .or(() -> names.stream()
+                        .filter(name -> Spelling.begins(unknown.key(), name))
+                        .findFirst())
+                .map(name -> "did you mean " + name + "?")
+                .orElse("remove it, or correct its name (docs/reference/settings.md)");
     }
 
     private void checkPrefixes() throws ConfigException {

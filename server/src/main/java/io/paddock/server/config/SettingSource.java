@@ -77,7 +77,7 @@ final class SettingSource {
         this.file = file;
         this.files = files;
         systemProperties.forEach((name, value) -> {
-            if (name.startsWith(PADDOCK_PREFIX) || isReadBare(name)) {
+            if (Spelling.begins(name, PADDOCK_PREFIX) || isReadBare(name)) {
                 settings.put(name, new Setting(name, SettingValues.strip(value), "-D" + name));
             }
         });

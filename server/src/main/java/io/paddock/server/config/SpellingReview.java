@@ -4,21 +4,57 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Reports settings that ZooKeeper ignores or reads differently, if they widen access or move data. They take effect all
- * the same, because releases of Paddock have documented such spellings.
+ * Reviews the settings that ZooKeeper ignores or reads differently. A configuration must not be more open here than in
+ * ZooKeeper, so such a setting stops the start if it may widen access. One that moves data takes effect with a warning,
+ * because releases of Paddock have stored their data there.
  */
 record SpellingReview(ServerConfig config, SettingSource source, ConfigEnvironment.TextFiles files) {
     private static final String ZOOKEEPERS_FILES = "version-2";
 
+    /** Whatever their value is, a server admits no more clients with these settings than without them. */
+    private static final List<String> ONLY_RESTRICTING = List.of("enforce.auth.schemes", "ensembleAuthName");
+
     void run() throws ConfigException {
         for (SettingDifference difference : config.effective().differencesFrom(source.zooKeeper())) {
-            boolean matters =
-                    difference.weakensAccess() || difference.definition().locatesData();
-            if (matters && !difference.ours().isDefault()) {
+            if (difference.ours().isDefault()) {
+                continue;
+            }
+            if (mayWiden(difference)) {
+                throw refusal(difference);
+            }
+            if (difference.weakensAccess() || difference.definition().locatesData()) {
                 checkDirectory(difference);
                 warn(difference);
             }
         }
+    }
+
+    private boolean mayWiden(SettingDifference difference) {
+        String name = difference.name();
+        boolean isAbsentThere = difference.theirs().text().isEmpty();
+        if (!config.isInUse(name) || (isAbsentThere && ONLY_RESTRICTING.contains(name))) {
+            return false;
+        }
+        return switch (name) {
+            // ZooKeeper does not start without any client port, and a port in a server.N line must be the same one.
+            case "clientPort" -> !isAbsentThere || !config.clientPort().secureListen().isNone();
+            case "secureClientPort" -> !isAbsentThere || !config.clientPort().listen().isNone();
+            case "metricsProvider.className" -> true;
+            default -> difference.weakensAccess() && !isLoopbackAddress(difference);
+        };
+    }
+
+    private static boolean isLoopbackAddress(SettingDifference difference) {
+        return difference.name().matches(".*(Address|httpHost)")
+                && new HostPort(difference.ours().text(), 0).isLoopback();
+    }
+
+    private static ConfigException refusal(SettingDifference difference) {
+        String value = Secrets.isSecret(difference.name()) ? "VALUE" : difference.ours().text();
+        return new ConfigException(difference.ours().origin() + ": " + difference.name() + " would be "
+                + difference.shown(difference.ours()) + ", which may widen access: ZooKeeper reads the same"
+                + " configuration as " + difference.shown(difference.theirs())
+                + ". Remove the setting, or write exactly this line in the file: " + difference.name() + "=" + value);
     }
 
     /** A first start would import none of ZooKeeper's files, or its snapshot without the log. */

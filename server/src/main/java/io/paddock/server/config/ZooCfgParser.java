@@ -19,6 +19,7 @@ public final class ZooCfgParser {
     /** A property of Java itself. It is read here to find out whether the server uses SASL. */
     private static final String JAAS_FILE = "java.security.auth.login.config";
 
+    private static final String JAVA_TRUST_STORE = "javax.net.ssl.trustStore";
     private static final String LOOPBACK = "127.0.0.1";
     private static final String DEFAULT_DATA_DIR = "data";
 
@@ -85,7 +86,7 @@ public final class ZooCfgParser {
         AuthSettings auth = AuthSettings.from(
                 source,
                 environment.systemProperties().getOrDefault(JAAS_FILE, ""),
-                environment.systemProperties().containsKey("javax.net.ssl.trustStore"));
+                hasJavaTrustStore(clientPort.tls()));
         AdminSettings admin = AdminSettings.from(source, environment);
         ServerConfig config = new ServerConfig(
                 clientPort,
@@ -117,6 +118,19 @@ public final class ZooCfgParser {
         new RestrictionReview(config, source, environment.systemProperties()).run();
         new JmxReview(environment.systemProperties()).run();
         return new ParsedConfig(config, source.notices());
+    }
+
+    /** If the property is empty, or its file is missing or unreadable, Java silently trusts all public CAs. */
+    private boolean hasJavaTrustStore(TlsSettings tls) throws ConfigException {
+        String store = environment.systemProperties().getOrDefault(JAVA_TRUST_STORE, "");
+        boolean isUsed = tls.clientAuth() != TlsSettings.ClientAuth.NONE && tls.trustStore().isNone();
+        // NONE stands for a store that is no file, such as a hardware token.
+        if (isUsed && !store.isEmpty() && !store.equals("NONE") && environment.files().read(Path.of(store)).isEmpty()) {
+            throw SettingSource.wrong(
+                    new Setting(JAVA_TRUST_STORE, store, "-D" + JAVA_TRUST_STORE),
+                    "certificates of every public authority would be trusted: expected the name of a file that exists");
+        }
+        return !store.isEmpty();
     }
 
     private EffectiveSettings effective(AuthSettings auth, AdminSettings admin) {

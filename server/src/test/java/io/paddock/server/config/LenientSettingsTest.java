@@ -8,16 +8,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A line that ZooKeeper ignores never silently widens access or moves data, and a refusal protects something. */
+/** A line that ZooKeeper ignores never widens access or silently moves data, and a refusal protects something. */
 class LenientSettingsTest {
     private final ConfigFixture fixture = new ConfigFixture();
 
     @ParameterizedTest
     @CsvSource({
-        "zookeeper.skipACL=yes,takes effect as 'yes'",
         "zookeeper.dataLogDir=/log,takes effect as '/log'",
-        "allowSaslFailedClients=true # for now,takes effect as 'true'",
-        "clientPortAddress=,takes effect as '0.0.0.0'",
         "superUsers=bob,has no effect",
         "maxCnxns=99999999999,uses 0",
         "jute.maxbuffer=4M,uses 1048575",
@@ -33,6 +30,38 @@ class LenientSettingsTest {
                 .singleElement()
                 .asString()
                 .contains("WARNING", "conf/zoo.cfg:3", warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "zookeeper.skipACL=yes,skipACL=yes",
+        "allowSaslFailedClients=true # for now,allowSaslFailedClients=true",
+        "clientPortAddress=,clientPortAddress=0.0.0.0",
+        "superuser=bob,superUser=bob",
+        "zookeeper.4lw.commands.whitelist=*,4lw.commands.whitelist=*"
+    })
+    void aSpellingThatWidensAccessIsRefusedWithTheLineThatMeansIt(String line, String exact) throws ConfigException {
+        assertThatThrownBy(() -> fixture.parseMore(line))
+                .hasMessageStartingWith("conf/zoo.cfg:3")
+                .hasMessageEndingWith(exact);
+        assertThat(fixture.parseMore(exact).notices()).noneMatch(notice -> notice.text().contains("ZooKeeper reads"));
+    }
+
+    @Test
+    void anEmptyAddressOpensNoAdminPort() throws ConfigException {
+        assertThat(fixture.parseMore("admin.serverAddress=\nadmin.serverPort=").config().admin().server().listen().isNone())
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "/missing.p12"})
+    void javasTrustStoreCountsOnlyIfItExists(String store) throws ConfigException {
+        String lines = "secureClientPort=2281\nssl.keyStore.location=/k.p12\nX509AuthenticationProvider.superUser=CN=a";
+
+        assertThatThrownBy(() -> fixture.property("javax.net.ssl.trustStore", store).parseMore(lines))
+                .hasMessageContaining("every public authority");
+        fixture.file("/ca.p12", "").property("javax.net.ssl.trustStore", "/ca.p12");
+        assertThat(fixture.parseMore(lines).config().auth().hasJavaTrustStore()).isTrue();
     }
 
     @ParameterizedTest

@@ -29,8 +29,8 @@ class OrdinaryFilesTest {
             tickTime=2500
             dataDir=FOLDER/data
             clientPort=2181
-            4lw.commands.whitelist=mntr,ruok
-            superUser=j\u00f6rg
+            paddock.httpHosts=zk,lb
+            admin.commandURL=/j\u00f6rg
             server.1=zk1.example.org:2888:3888
             server.2=zk2.example.org:2888:3888
             server.3=zk3.example.org:2888:3888
@@ -78,8 +78,8 @@ class OrdinaryFilesTest {
         variants.put("non-breaking spaces around equals signs", text.replace("=", "\u00a0=\u00a0"));
         variants.put("non-breaking spaces for equals signs", text.replace("=", "\u00a0"));
         variants.put("colons for equals signs", text.replace("=", ":"));
-        variants.put("blanks between words", text.replace("mntr,ruok", "mntr ruok"));
-        variants.put("semicolons between words", text.replace("mntr,ruok", "mntr; ruok"));
+        variants.put("blanks between words", text.replace("zk,lb", "zk lb"));
+        variants.put("semicolons between words", text.replace("zk,lb", "zk; lb"));
         return variants;
     }
 
@@ -123,8 +123,8 @@ class OrdinaryFilesTest {
                         "zk1.example.org:2888:3888:participant",
                         "zk2.example.org:2888:3888:participant",
                         "zk3.example.org:2888:3888:participant");
-        assertThat(config.admin().fourLetterWords()).containsExactly("mntr", "ruok");
-        assertThat(config.auth().superUsers()).containsExactly("j\u00f6rg");
+        assertThat(config.admin().httpHosts()).containsExactly("zk", "lb");
+        assertThat(config.admin().server().commandPath()).isEqualTo("/j\u00f6rg");
     }
 
     private ParsedConfig load(byte[] bytes) throws IOException, ConfigException {

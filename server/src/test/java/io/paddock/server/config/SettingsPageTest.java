@@ -30,7 +30,7 @@ class SettingsPageTest {
 
             Settings are lines `name=value` in `zoo.cfg`. [The sample](../../conf/zoo_sample.cfg) shows them by subject, and [Production](../operate/production.md) helps you choose. [The glossary](glossary.md) explains the terms. Each setting can also be a Java system property, with `zookeeper.` in front unless it begins with `paddock.`: `SERVER_JVMFLAGS="-Dzookeeper.maxCnxns=1000"`. A line in the file wins.
 
-            At its start, a server logs unknown settings and those without effect. If a value is invalid and ZooKeeper would start with it, the server warns and names the value that it uses. It exits at other invalid values, or if a restriction of access would have no effect, and names the file, line and setting. [Install and run](../operate/install.md#environment-variables) lists the environment variables. This page is generated from the table by which the server reads its settings.
+            At its start, a server logs unknown settings and those without effect. If a value is invalid and ZooKeeper would start with it, the server warns and names the value that it uses. It exits at other invalid values, at an unknown name that begins with `paddock.`, or if a restriction of access would have no effect, and names the file, line and setting. [Install and run](../operate/install.md#environment-variables) lists the environment variables. This page is generated from the table by which the server reads its settings.
 
             ## Paddock's own settings
 
@@ -43,7 +43,7 @@ class SettingsPageTest {
 
             ## ZooKeeper's settings
 
-            The last column matters for a [migration](../operate/migrate.md): ZooKeeper reads some settings only from the file, and some only from a system property. It also ignores a line with `zookeeper.` in front or in another letter case, which Paddock accepts. The server warns if such a spelling widens access or moves data.
+            The last column matters for a [migration](../operate/migrate.md): ZooKeeper reads some settings only from the file, and some only from a system property. It also ignores a line with `zookeeper.` in front or in another letter case, which Paddock accepts. If such a spelling may widen access, the server does not start, and prints the line to write instead. If it moves data, the server warns.
 
             | setting | default | values | meaning | ZooKeeper reads it from |
             |---|---|---|---|---|
@@ -143,14 +143,20 @@ class SettingsPageTest {
 
     @ParameterizedTest
     @MethodSource("settings")
-    void aSettingMeansTheSameInTheFileAndAsASystemProperty(Known known) {
+    void aSettingMeansTheSameInEveryPlaceUnlessZooKeeperIgnoresItThereAndItWidensAccess(Known known) {
         String inFile = verdict(known, fixture(), known.key() + "=" + known.value());
         String withPrefix = verdict(known, fixture(), "zookeeper." + known.key() + "=" + known.value());
         String asProperty = verdict(known, fixture().property("zookeeper." + known.key(), known.value()), "");
 
-        assertThat(inFile).doesNotContain("not understood");
-        assertThat(withPrefix).isEqualTo(inFile);
-        assertThat(asProperty).isEqualTo(inFile);
+        assertThat(inFile).doesNotContain("not understood", "may widen access");
+        SettingDefinition row = SettingTable.get(known.key());
+        boolean mayWiden = row.controlsAccess() || row.name().equals("metricsProvider.className");
+        if (!mayWiden || !withPrefix.contains("may widen access")) {
+            assertThat(withPrefix).isEqualTo(inFile);
+        }
+        if (!mayWiden || row.place() != Place.FILE || !asProperty.contains("may widen access")) {
+            assertThat(asProperty).isEqualTo(inFile);
+        }
     }
 
     @ParameterizedTest
@@ -253,6 +259,9 @@ class SettingsPageTest {
                     .map(notice -> noEffect(notice.text()))
                     .reduce("", (one, other) -> one + other);
         } catch (ConfigException refused) {
+            if (refused.getMessage().contains(" " + known.key() + " would be ")) {
+                return refused.getMessage();
+            }
             Matcher reason = REFUSAL.matcher(refused.getMessage());
             assertThat(reason.matches()).as(refused.getMessage()).isTrue();
             assertThat(refused.getMessage()).contains(" " + known.key() + ": ");

@@ -445,11 +445,12 @@ class ZooCfgParserTest {
         ServerConfig config = fixture.parseMore(secrets).config();
 
         assertThat(config.toString()).doesNotContain("hush").contains("password=<hidden>");
-        assertThat(fixture.parseMore("zookeeper.DigestAuthenticationProvider.superDigest=hush4")
-                        .notices()
-                        .toString())
-                .contains("<hidden>", "is not a digest")
+        assertThat(fixture.parseMore("DigestAuthenticationProvider.superDigest=hush4").notices().toString())
+                .contains("is not a digest")
                 .doesNotContain("hush4");
+        assertThatThrownBy(() -> fixture.parseMore("zookeeper.DigestAuthenticationProvider.superDigest=hush4"))
+                .hasMessageContaining("<hidden>")
+                .hasMessageNotContaining("hush4");
         assertThatThrownBy(() -> fixture.parseMore("paddock.operators=hush4"))
                 .hasMessageContaining("<hidden>")
                 .hasMessageNotContaining("hush4");

@@ -95,14 +95,6 @@ public final class AccessPolicyFactory {
         return schemes;
     }
 
-    /** Returns a message for each spelling in the JAAS file that admits users here and not in ZooKeeper. */
-    public static List<String> usersUnknownToZooKeeper(AuthSettings auth) throws IOException {
-        return clientSection(auth).stream()
-                .flatMap(jaas -> jaas.lenientSpellings(auth.saslContext()).stream()
-                        .map(spelling -> "the JAAS section " + jaas.section() + " " + spelling))
-                .toList();
-    }
-
     /** Returns whether the JAAS file lets clients authenticate by DIGEST-MD5. */
     public static boolean acceptsSaslPasswords(AuthSettings auth) throws IOException {
         Optional<JaasFile> jaas = clientSection(auth);

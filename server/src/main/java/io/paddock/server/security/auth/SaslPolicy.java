@@ -50,8 +50,10 @@ public record SaslPolicy(SaslMechanism mechanism, List<String> superUsers, Strin
     }
 
     private static SaslMechanism mechanism(JaasFile jaas, AuthSettings settings) throws IOException {
-        jaas.lenientSpellings(settings.saslContext())
-                .forEach(spelling -> LOG.warn("the JAAS section {} {}", jaas.section(), spelling));
+        List<String> spellings = jaas.lenientSpellings(settings.saslContext());
+        if (!spellings.isEmpty()) {
+            throw new IOException("the JAAS section " + jaas.section() + " " + String.join("; it ", spellings));
+        }
         return switch (jaas.method()) {
             case DIGEST -> {
                 DigestUsers users = DigestUsers.of(jaas.logins(), settings.saslSuperPassword());

@@ -197,7 +197,6 @@ final class BehaviourCheck {
         if (AccessPolicyFactory.acceptsSaslPasswords(config.auth())) {
             missing.blockedPasswords().ifPresent(findings::add);
         }
-        AccessPolicyFactory.usersUnknownToZooKeeper(config.auth()).forEach(text -> add(Level.PREVENTS, text));
     }
 
     private static String text(Path file) throws IOException {

@@ -114,12 +114,7 @@ final class SettingsComparison {
 
     /** If only ZooKeeper uses TLS, the setting that turns it on differs too. */
     private boolean isUnused(String name) {
-        if (name.startsWith("ssl.quorum.")) {
-            return config.peerTls().isNone()
-                    && config.admin().server().tls().isNone()
-                    && config.admin().metrics().tls().isNone();
-        }
-        return name.startsWith("ssl.") && config.clientPort().tls().isNone();
+        return name.startsWith("ssl.") && !config.isInUse(name);
     }
 
     /** Reports an option of ZooKeeper that Paddock lacks, and that is none of Paddock's settings. */

@@ -42,12 +42,9 @@ class JaasFileTest {
                     SAMPLE.replace("//", "#")
                             .replace("    user_bob", "# Bob's\n    user_bob")
                             .replace('\n', '\r'),
-            "another case of the section", SAMPLE.replace("Server {", "server {"),
             "Kafka's module",
                     SAMPLE.replace(DigestUsers.LOGIN_MODULE, "org.apache.kafka.common.security.plain.PlainLoginModule"),
-            "single quotes", SAMPLE.replace('"', '\''),
-            "another case of a user's option", SAMPLE.replace("user_bob", "User_bob"),
-            "a hyphen in a user's option", SAMPLE.replace("user_bob", "user-bob"));
+            "single quotes", SAMPLE.replace('"', '\''));
 
     @TempDir
     private Path folder;
@@ -110,13 +107,12 @@ class JaasFileTest {
     }
 
     @Test
-    void usersThatZooKeeperIgnoresAreNamed() throws IOException, ConfigException {
-        String file = SAMPLE.replace("user_bob", "User_bob").replace("Server {", "server {");
+    void usersThatZooKeeperIgnoresStopTheStart() {
+        String file = SAMPLE.replace("user_bob", "User_bob").replace("user_super", "user-super").replace("Server {", "server {");
 
-        assertThat(AccessPolicyFactory.usersUnknownToZooKeeper(settings(file.getBytes(StandardCharsets.UTF_8))))
-                .satisfiesExactly(
-                        first -> assertThat(first).endsWith("name it Server"),
-                        second -> assertThat(second).contains("User_bob, which ZooKeeper ignores"));
+        assertThatThrownBy(() -> SaslPolicy.read(settings(file.getBytes(StandardCharsets.UTF_8))))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("name it Server", "User_bob, which ZooKeeper ignores", "user-super, which");
     }
 
     @Test

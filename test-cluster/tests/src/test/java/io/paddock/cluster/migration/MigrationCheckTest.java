@@ -62,8 +62,7 @@ final class MigrationCheckTest {
                         DigestAuthenticationProvider.generateDigest("admin:secret"))
                 .withConfig("fips-mode", "false")
                 .withConfig("superUsers", "app")
-                .withConfig("allowSaslFailedClients", "yes")
-                .withConfig("zookeeper.skipACL", "yes");
+                .withConfig("allowSaslFailedClients", "yes");
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
             ServerProcess zooKeeper = ensemble.server(1);
             zooKeeper.useEnvironment(Map.of("JAVA_TOOL_OPTIONS", "-Dzookeeper.superUser=root"));
@@ -82,11 +81,9 @@ final class MigrationCheckTest {
                     .satisfiesExactly(
                             line -> assertThat(line).contains("ZooKeeper rejects a client without credentials"),
                             line -> assertThat(line).contains("-Dzookeeper.sessionRequireClientSASLAuth"),
-                            line -> assertThat(line).contains("skipACL is 'no' in ZooKeeper"),
                             line -> assertThat(line).contains("-Dzookeeper.superUser"),
                             line -> assertThat(line).contains(jaas));
 
-            Files.writeString(file, Files.readString(file).replace("zookeeper.skipACL=yes", ""));
             Files.write(
                     file,
                     report.stream()

@@ -1,5 +1,7 @@
 package io.paddock.cluster.migration;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.server.config.ConfigEnvironment;
@@ -217,7 +219,9 @@ final class SettingsDifferentialTest {
                     line,
                     "zookeeper." + line,
                     name.toUpperCase(Locale.ROOT) + "=" + value,
-                    name + "=" + probe.sample() + "\n" + line)) {
+                    name + "=" + probe.sample() + "\n" + line,
+                    name + "=" + probe.sample() + "\nzookeeper." + line,
+                    "\u00a0" + line)) {
                 variants.add(new Variant(probe, value, lines, Map.of()));
             }
             variants.add(new Variant(probe, value, "", Map.of(name, value)));
@@ -284,6 +288,7 @@ final class SettingsDifferentialTest {
             return Optional.empty();
         }
         assertThatItIsReported(variant, parsed);
+        assertThatItOpensNothing(variant, parsed, theirs);
         if (ours.isDefault()) {
             return Optional.of(OTHER_DEFAULTS.getOrDefault(probe.name(), UNEXPLAINED));
         }
@@ -311,13 +316,63 @@ final class SettingsDifferentialTest {
                                                         && notice.text()
                                                                 .startsWith(listed.ours()
                                                                         .origin())),
-                        "causes a warning if it widens access or moves data");
+                        "causes a warning if it concerns access or moves data");
+    }
+
+    /** A server that starts has no laxer switch than ZooKeeper, no further super user, and no further address. */
+    private static void assertThatItOpensNothing(Variant variant, ParsedConfig parsed, String theirs) {
+        Probe probe = variant.probe();
+        String ours = parsed.config().effective().value(probe.name()).text();
+        String safe = probe.row().traits().get(Trait.SAFE);
+        if (safe != null && parsed.config().isInUse(probe.name())) {
+            List<String> strictestFirst = Stream.of(safe.split(","))
+                    .map(value -> comparable(probe, value))
+                    .toList();
+            if (strictestFirst.contains(theirs)) {
+                assertThat(strictestFirst.subList(0, strictestFirst.indexOf(theirs) + 1))
+                        .as("the values that are as strict as ZooKeeper's for %s", variant)
+                        .contains(comparable(probe, ours));
+            }
+        }
+        if (probe.name().matches("(?i).*(super|letAnySasl|whitelist).*")) {
+            assertThat(ours).as("the grant of %s", variant).isIn("", "srvr");
+        }
+        if (probe.name().endsWith("PortAddress")) {
+            assertThat(ours).as("the address of %s", variant).isNotEqualTo("0.0.0.0");
+        }
+    }
+
+    @Test
+    void noMisspeltSettingOfPaddockIsIgnored() {
+        for (SettingDefinition row : SettingTable.all()) {
+            if (row.place() == Place.NOWHERE) {
+                String name = row.name();
+                for (String wrong : List.of(
+                        name + "File",
+                        name.substring(0, name.length() - 1),
+                        name.replace(".", ".server."),
+                        name.toUpperCase(Locale.ROOT) + "_X",
+                        "zookeeper." + name + "x")) {
+                    var probe = new Probe(wrong, "hush", "", "");
+                    for (Variant variant : List.of(
+                            new Variant(probe, "hush", wrong + "=hush", Map.of()),
+                            new Variant(probe, "hush", "", Map.of(wrong, "hush")))) {
+                        assertThatThrownBy(variant::inPaddock, "%s", variant)
+                                .hasMessageContaining(wrong.replace("zookeeper.", "") + " is not understood")
+                                .hasMessageNotContaining("hush");
+                    }
+                }
+            }
+        }
     }
 
     private static String reasonToRefuse(Variant variant, String message) throws Exception {
         Probe probe = variant.probe();
         if (message.contains("not supported")) {
             return "refused-settings";
+        }
+        if (message.contains("may widen access")) {
+            return variant.lines().equals(probe.name() + "=" + probe.sample()) ? UNEXPLAINED : "setting-places";
         }
         if (probe.row().traits().containsKey(Trait.BOUNDED) && message.contains("expected a whole number")) {
             return "setting-ranges";
