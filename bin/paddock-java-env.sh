@@ -4,20 +4,25 @@
 #   PADDOCK_FILES_READ     these files, one on each line
 #   PADDOCK_FILE_JAVA      the JAVA of these files
 #   PADDOCK_FILE_HAS_HOME  whether one of these files sets JAVA_HOME
-#   PADDOCK_FILE_FAULT     why one of them could not be run
-#   PADDOCK_FILE_SKIPPED   why /etc/default/zookeeper could not be read
+#   PADDOCK_FILE_FAULT     why one of them could not be run, or has failed
 #   PADDOCK_IGNORED_JAVA   the JAVA_HOME of these files, if it is too old and another Java replaces it
 # shellcheck shell=bash
 
 # Whether the file $1 exists, has not run yet, and can run.
 is_environment_file() {
-  local known reason=
-  [ -e "$1" ] || [ -L "$1" ] || return 1
+  local known reason='' above=${1%/*}
+  if [ ! -e "$1" ] && [ ! -L "$1" ]; then
+    while [[ $above == */* && ! -e $above ]]; do above=${above%/*}; done
+    if [ -d "$above" ] && [ ! -x "$above" ]; then
+      PADDOCK_FILE_FAULT="$1 may exist, but the user $(id -un 2>/dev/null) cannot look into $above."
+    fi
+    return 1
+  fi
   while IFS= read -r known; do
     if [ "$known" -ef "$1" ]; then return 1; fi
   done <<<"${PADDOCK_FILES_READ:-}"
   # Debian's package has a file with this common name.
-  if [ "${1##*/}" = environment ] && ! grep -q -s -E '^(export +)?(ZOOMAIN|ZOOCFG|ZOOCFGDIR)=' "$1"; then return 1; fi
+  if [ "${1##*/}" = environment ] && { [ -r "$1" ] || [ ! -f "$1" ]; } && ! grep -q -s -E '^(export +)?(ZOOMAIN|ZOOCFG|ZOOCFGDIR)=' "$1"; then return 1; fi
 
   if [ ! -e "$1" ]; then
     reason='is a link that leads nowhere'
@@ -31,10 +36,29 @@ is_environment_file() {
   else
     return 0
   fi
-  # systemd reads that file as root, and passes its variables on, so it is often closed to the server's user.
-  # shellcheck disable=SC2034 # check_environment reports these.
-  if [[ $1 == */default/zookeeper && -e $1 && ! -r $1 ]]; then PADDOCK_FILE_SKIPPED="$1 $reason."; else PADDOCK_FILE_FAULT="$1 $reason."; fi
+  PADDOCK_FILE_FAULT="$1 $reason."
   return 1
+}
+
+# Called when the command $3 of an environment file has ended with the status $1. $2 is its last argument. Commands such as
+# ulimit and mkdir fail without harm. These failures lose options: an unknown command, which is often an option after a blank
+# without quotes, an included file that cannot be read, and an assignment of options that takes them from a failed command.
+note_failed_command() {
+  local reason
+  if [[ $3 == *paddock_file* ]]; then
+    return 0
+  elif [[ $3 =~ ^(\.|source)[[:space:]] ]]; then
+    if [ -f "$2" ] && [ -r "$2" ]; then return 0; fi
+    reason="cannot include $2"
+  elif [ "$1" -eq 126 ] || [ "$1" -eq 127 ]; then
+    reason='has a command that cannot be run; a value with blanks needs quotes'
+  elif [[ $3 =~ ^([A-Z_]*(FLAGS|OPTS|OPTIONS|ARGS))\+?= ]]; then
+    reason="sets ${BASH_REMATCH[1]} with a command that fails"
+  else
+    return 0
+  fi
+  # shellcheck disable=SC2034 # check_environment reports it.
+  PADDOCK_FILE_FAULT="$paddock_file $reason."
 }
 
 # ZooKeeper also runs on Java 8 and 11. If JAVA_HOME names one of those, looks for a newer one, first in the folder $1.
@@ -89,8 +113,10 @@ for paddock_place in '' "$paddock_folder"; do
     if grep -q -E '^[[:space:]]*(export +)?JAVA_OPTS=' "$paddock_file"; then paddock_sets_java_opts=yes; fi
     if grep -q -E '^[[:space:]]*(export +)?JAVA_HOME=' "$paddock_file"; then PADDOCK_FILE_HAS_HOME=yes; fi
     set +eu
+    trap 'note_failed_command "$?" "$_" "$BASH_COMMAND"' ERR
     # shellcheck disable=SC1090
     if grep -q $'\r' "$paddock_file"; then eval "$(tr -d '\r' <"$paddock_file")"; else . "$paddock_file"; fi
+    trap - ERR
     set +eu
     # This file may be a leftover, which neither ZooKeeper's own scripts nor Paddock 0.5.0 have read.
     if [ "$paddock_name" = default ]; then

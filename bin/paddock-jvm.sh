@@ -9,9 +9,6 @@ export LANGUAGE=C
 
 # Fails if an environment file could not run.
 check_environment() {
-  if [ -n "${PADDOCK_FILE_SKIPPED:-}" ]; then
-    printf 'Warning: %s Its options count only if a service manager passes them on in SERVER_JVMFLAGS or JVMFLAGS.\n' "$PADDOCK_FILE_SKIPPED" >&2
-  fi
   if [ -n "${PADDOCK_FILE_FAULT:-}" ]; then
     printf '%s Paddock does not start without this file, which may restrict access: correct it, or remove it.\n' "$PADDOCK_FILE_FAULT" >&2
     exit 2

@@ -144,6 +144,7 @@ public final class Main {
             throws IOException, InterruptedException {
         TakeoverFiles files = new TakeoverFiles(DataDirectory.of(config));
         files.requireSameAuthentication(config);
+        files.forgetAuthentication();
         if (!files.isInProgress()) {
             EmptyStartGuard.ofThisMachine().check(config);
             return config;

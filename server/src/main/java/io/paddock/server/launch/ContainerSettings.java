@@ -1,5 +1,7 @@
 package io.paddock.server.launch;
 
+import io.paddock.server.config.SettingDefinition;
+
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
 import io.paddock.server.config.EnsembleMember;
@@ -235,10 +237,16 @@ final class ContainerSettings {
             if (key.isEmpty()) {
                 throw new ConfigException(variable + " contains '" + text + "': expected KEY=VALUE without blanks.");
             }
-            line(key)
-                    .filter(earlier -> !earlier.key().equals(written))
-                    .ifPresent(earlier -> warnings.add(written + " in " + variable + " replaces " + earlier.key()
-                            + ", although ZooKeeper ignores that spelling."));
+            Optional<Line> replaced = line(key).filter(earlier -> !earlier.key().equals(written));
+            if (replaced.isPresent()) {
+                String usual = replaced.get().key();
+                String problem = written + " in " + variable + " replaces " + usual
+                        + ", although ZooKeeper ignores that spelling.";
+                if (SettingTable.find(usual).filter(SettingDefinition::controlsAccess).isPresent()) {
+                    throw new ConfigException(problem + " That may widen access: remove it, or write " + usual + ".");
+                }
+                warnings.add(problem);
+            }
             put(new Line(variable, key, text));
         }
     }

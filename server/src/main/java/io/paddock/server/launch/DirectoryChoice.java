@@ -186,8 +186,8 @@ final class DirectoryChoice {
             }
         }
         if (volumes.outlasts(data, log)) {
-            warnings.add("the Raft log is in " + log + ", which does not last as long as the volume for " + data
-                    + ". Keep that directory on a volume too, or the newest writes end with the container.");
+            warnings.add(lossOfServed("the Raft log is in " + log + ", which does not last as long as the volume for "
+                    + data + ". Keep that directory on a volume too, or the newest writes end with the container."));
         }
         return warnings;
     }
@@ -198,11 +198,19 @@ final class DirectoryChoice {
         if (!volumes.outlasts(point, parent)) {
             return Optional.of(fact + ", so keep that volume too." + IGNORE);
         }
-        String problem = fact + ", which ends with the container. Mount a volume at " + parent + " too." + IGNORE;
+        return Optional.of(
+                lossOfServed(fact + ", which ends with the container. Mount a volume at " + parent + " too." + IGNORE));
+    }
+
+    /**
+     * Rejects a new server that would lose data with its container. For a server that has served, it returns the warning:
+     * replacing its container, which is the only way to add a volume, would cause that very loss.
+     */
+    private String lossOfServed(String problem) throws ConfigException {
         if (!hasServed()) {
             throw new ConfigException(problem);
         }
-        return Optional.of(problem);
+        return problem;
     }
 
     private Optional<String> reviewOther(Path point) throws ConfigException {
@@ -228,8 +236,8 @@ final class DirectoryChoice {
                     + ". ZOO_DATA_DIR and ZOO_DATA_LOG_DIR choose the directories." + IGNORE);
         }
         if (volumes.mountOf(log).equals(Optional.of(point)) && volumes.outlasts(log, data)) {
-            return Optional.of("only the Raft log is in the volume at " + point + ". Mount a volume at " + data
-                    + " too, or the data ends with the container.");
+            return Optional.of(lossOfServed("only the Raft log is in the volume at " + point + ". Mount a volume at "
+                    + data + " too, or the data ends with the container."));
         }
         return Optional.empty();
     }

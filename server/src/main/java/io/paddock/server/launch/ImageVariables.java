@@ -88,6 +88,9 @@ final class ImageVariables {
                 continue;
             }
             String unknown = "the image does not understand " + name;
+            if (name.matches(FAMILY + "PADDOCK_.*")) {
+                throw new ConfigException(unknown + ", which may be meant to restrict access." + REMEDY);
+            }
             if (!config.hasPeers() && namesPeer(name)) {
                 throw new ConfigException(unknown + ". This server would run alone." + REMEDY);
             }

@@ -96,11 +96,20 @@ record ImageVariablesReview(Environment environment, Host host, ConfigLookup con
                 || actual.isOn("sslQuorum");
         // A client's environment may name its own trust store.
         boolean isLimit = key.matches(LIMITS) || (hasTls && key.matches(TLS_LIMITS));
-        return actual.isWeakerThan(wanted, key)
+        return isOwnRestriction(key)
+                || actual.isWeakerThan(wanted, key)
                 || actual.enablesMoreThan(wanted, key)
                 || SettingTable.find(key).filter(SettingDefinition::locatesData).isPresent()
                 || (key.matches(".*Address|.*httpHost") && !isAnyHost(value) && isAnyHost(actual.text(key)))
                 || (isLimit && actual.text(key).isEmpty());
+    }
+
+    /** Returns whether a name is one of Paddock's own settings that restrict access, or an unknown one that may. */
+    static boolean isOwnRestriction(String key) {
+        return key.matches("(?i)paddock\\.(?!launcher\\.).*")
+                && SettingTable.findInAnySpelling(key)
+                        .map(row -> row.name().matches("paddock\\.(accessRules|operators)"))
+                        .orElse(true);
     }
 
     private static boolean isAnyHost(String address) {

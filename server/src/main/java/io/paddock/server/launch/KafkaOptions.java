@@ -1,5 +1,7 @@
 package io.paddock.server.launch;
 
+import javax.net.ssl.SSLSocketFactory;
+
 import io.paddock.server.config.AccessWidening;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
@@ -18,8 +20,8 @@ import java.util.stream.Stream;
  *
  * <p>A unit often turns authentication on there, but a login shell may export the same variables for a broker or a
  * client. So outside Paddock's script of that name and the image, they only give the settings and security properties
- * that the server's own configuration lacks, and none that widens access. A start fails only if authentication that
- * they require would be missing.
+ * that the server's own configuration lacks, and none that widens access. A start fails if authentication that
+ * they require would be missing, or if only the operator can tell whether an option restricts or widens access.
  */
 final class KafkaOptions {
     /** In the order in which they override each other. They all come after Kafka's variables on the command line. */
@@ -52,6 +54,10 @@ final class KafkaOptions {
             matching("-D" + JMX + "((?i)(authenticate|ssl|registry\\.ssl|ssl\\.need\\.client\\.auth|local\\.only)=true$"
                     + "|host=(?![0.:\\[\\]]*$)"
                     + "|(password\\.file|access\\.file|login\\.config|ssl\\.(enabled|config)\\.\\w+)=).*");
+
+    private static final Predicate<String> TUNES_TLS = matching("(jdk\\.tls|sun\\.security\\.ssl)\\..*");
+    private static final Predicate<String> CHOOSES_TLS =
+            matching("ssl\\.(quorum\\.)?(protocol|enabledprotocols|ciphersuites)");
 
     /** A property in quotes, without its dash, or without the blank before it. */
     private static final Predicate<String> MISTYPED =
@@ -135,12 +141,34 @@ final class KafkaOptions {
                 throw new ConfigException(option.variable() + " names the file of options " + option.word()
                         + ", which requires authentication: move that word to SERVER_JVMFLAGS.");
             }
+            if (mayBeForOthers() && isPassed(option) && mayWeakenTls(option)) {
+                throw new ConfigException(option.variable() + " has -D" + option.name() + ", which may weaken the"
+                        + " server's security: to use it, move that option to SERVER_JVMFLAGS." + LaunchReview.IGNORE);
+            }
             if (option.isJaas() && isSaslWithoutUsers() && jaasText(option).isEmpty()) {
                 throw new ConfigException(option.variable() + " names the JAAS file " + option.value()
                         + ", which is missing, empty or unreadable." + LaunchReview.IGNORE);
             }
         }
         requireProtections();
+    }
+
+    /** Such an option may also be a restriction, so the server can neither take it nor leave it out. */
+    private boolean mayWeakenTls(Option option) {
+        if (option.name().equals("java.security.properties")) {
+            return true;
+        }
+        boolean hasKey = Stream.of(PREFIX + "ssl.keyStore.location", PREFIX + "ssl.quorum.keyStore.location")
+                .anyMatch(name -> ownValue(name).or(() -> kafkasValue(name)).isPresent());
+        return hasKey
+                && (TUNES_TLS.test(option.name())
+                        || (CHOOSES_TLS.test(inOneSpelling(option.name())) && !isWithinDefaults(option.value())));
+    }
+
+    private static boolean isWithinDefaults(String choice) {
+        List<String> defaults = new ArrayList<>(List.of("TLS", "TLSv1.2", "TLSv1.3"));
+        defaults.addAll(List.of(((SSLSocketFactory) SSLSocketFactory.getDefault()).getDefaultCipherSuites()));
+        return Pattern.compile(",").splitAsStream(choice).allMatch(defaults::contains);
     }
 
     /** Such a file is not taken apart, because its secrets would then stand on the command line. */

@@ -132,9 +132,10 @@ public final class LaunchMain {
     }
 
     /** The JVM of the check gets no port for JMX, so it cannot review the settings of that port. */
-    private Assignments check(JvmPlan start) throws ConfigException, InvalidVariableException {
+    private Assignments check(JvmPlan start) throws ConfigException, InvalidVariableException, IOException {
         JavaCommand command = JavaCommand.parse(start.options(), start.variables(), environment::textOf);
         new JmxReview(command.properties()).run();
+        new JmxFiles(command.properties()).check();
         environment.set("PADDOCK_NEXT_TO_ZOOKEEPER", "yes");
         return jvm().plan().assignments().array("START_OPTIONS", Heap.onlyReserved(start.options()));
     }

@@ -89,6 +89,7 @@ final class LaunchReview {
                 ineffective.addAll(new ImageVariablesReview(environment.copy(), host, config).run(others, dataDir()));
             }
         }
+        rejectSettingsAsVariables();
         reviewReplacedOptions();
         requireData();
         findLogConfigurations();
@@ -96,6 +97,20 @@ final class LaunchReview {
         addReport(reports, "needless", needless);
         addReport(reports, "ineffective", ineffective);
         return reports;
+    }
+
+    /**
+     * No launcher turns a variable such as PADDOCK_ACCESS_RULES into a setting. Other names with this prefix belong to the
+     * scripts, or to a Service of Kubernetes. A template may have written the configuration from the variable.
+     */
+    private void rejectSettingsAsVariables() throws ConfigException {
+        for (String name : environment.names("(ZOO(KEEPER)?_(CFG_)?)?PADDOCK_(ACCESS_?RULES\\w*|OPERATORS)")) {
+            String key = name.endsWith("OPERATORS") ? "paddock.operators" : "paddock.accessRules";
+            if (config.text(key).isEmpty()) {
+                throw new ConfigException(name + " is not understood, so it would not restrict access: set " + key
+                        + " in the configuration file, or in the image's ZOO_CFG_EXTRA." + IGNORE);
+            }
+        }
     }
 
     private static void addReport(List<String> reports, String property, Set<String> names) {
@@ -167,6 +182,9 @@ final class LaunchReview {
                             .find();
         }
         String key = property.replaceFirst("^zookeeper\\.", "");
+        if (ImageVariablesReview.isOwnRestriction(key)) {
+            return !value.equals(config.text(key));
+        }
         if (key.equals(property) || SettingTable.find(key).isEmpty()) {
             return false;
         }

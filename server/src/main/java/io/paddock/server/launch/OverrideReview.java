@@ -27,7 +27,8 @@ record OverrideReview(Path file, ConfigLookup actual, ConfigLookup wanted) {
             if (actual.text(line.key()).equals(wanted.text(line.key()))) {
                 continue;
             }
-            if (actual.isWeakerThan(wanted, line.key())) {
+            if (actual.isWeakerThan(wanted, line.key())
+                    || (ImageVariablesReview.isOwnRestriction(line.key()) && actual.text(line.key()).isEmpty())) {
                 throw new ConfigException(line.variable() + " would have no effect, because " + file
                         + " takes precedence. Add " + line.text() + " to that file, or remove the variable.");
             }

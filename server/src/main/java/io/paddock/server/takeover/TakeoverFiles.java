@@ -70,17 +70,18 @@ public record TakeoverFiles(DataDirectory data) {
     /** Fails if a restart has lost that requirement, as a service does that lacks the options of the migration. */
     public void requireSameAuthentication(ServerConfig config) throws IOException {
         Path note = data.root().resolve(AUTHENTICATION);
-        if (!DurableFiles.exists(note)) {
-            return;
-        }
-        if (config.auth().enforcedSchemes().isEmpty()) {
+        if (DurableFiles.exists(note) && config.auth().enforcedSchemes().isEmpty()) {
             throw new IOException(
                     "clients had to authenticate at the migration, but this start would serve all: give it the same Java options"
                             + " (docs/operate/migrate.md#run-paddock-as-a-service). If you intend that, delete "
                             + note);
         }
+    }
+
+    /** Ends that requirement at the first start after the switch. */
+    public void forgetAuthentication() throws IOException {
         if (!isInProgress()) {
-            Files.delete(note);
+            Files.deleteIfExists(data.root().resolve(AUTHENTICATION));
         }
     }
 

@@ -1,5 +1,11 @@
 package io.paddock.server.tool;
 
+import io.paddock.server.storage.DataDirectory;
+
+import io.paddock.server.takeover.TakeoverFiles;
+
+import io.paddock.server.config.TlsSettings;
+
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
@@ -24,6 +30,7 @@ public final class CheckMain {
             ServerConfig config =
                     ConfigLoader.load(arguments, System.getProperties()).config();
             try {
+                new TakeoverFiles(DataDirectory.of(config)).requireSameAuthentication(config);
                 readCredentials(config);
             } catch (IOException unusable) {
                 throw new ConfigException("Paddock cannot start: " + unusable.getMessage(), unusable);
@@ -32,8 +39,11 @@ public final class CheckMain {
     }
 
     private static void readCredentials(ServerConfig config) throws IOException {
-        if (!config.clientPort().tls().isNone()) {
-            CurrentTls.load(config.clientPort().tls());
+        for (TlsSettings tls : List.of(
+                config.clientPort().tls(), config.admin().server().tls(), config.admin().metrics().tls())) {
+            if (!tls.isNone()) {
+                CurrentTls.load(tls);
+            }
         }
         AccessPolicyFactory.policy(config, new ServerStatistics());
         if (config.ensemble().isStandalone()) {

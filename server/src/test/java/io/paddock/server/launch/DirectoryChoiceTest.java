@@ -55,6 +55,8 @@ final class DirectoryChoiceTest {
             /state/version-2@bind /state/version-2/log.1 | has a server's data in /state,
             /state@bind /state/data/store-1 | has a server's data in /state/data,
             /data@bind /data/zookeeper/version-2/log.1 | has a server's data in /data/zookeeper,
+            /data@bind ZOO_DATA_LOG_DIR=/log | the Raft log is in /log
+            /datalog@bind | only the Raft log is in the volume
             /data/myid /bitnami/zookeeper/data/myid | several folders hold the data
             """)
     void aNewServerThatWouldMissOrLoseDataDoesNotStart(String container, String message) {
@@ -68,9 +70,8 @@ final class DirectoryChoiceTest {
             /data/version-2@bind /data/store-1 /data/raft | which ends with the container
             /data@bind /data/store-1 /datalog/raft | the Raft log is in /datalog
             /data@bind /data/store-1 | the Raft log is in /datalog
-            /data@bind ZOO_DATA_LOG_DIR=/log | the Raft log is in /log
             /data@bind ZOO_DATA_DIR=/tmp/zookeeper | not in the volume for /data.
-            /datalog@bind | only the Raft log is in the volume
+            /datalog@bind /data/store-1 | only the Raft log is in the volume
             /state@bind /state/lost+found | not in the volume for /state.
             /data@bind /zookeeper@bind /zookeeper/jaas.conf | the data is in /data,
             /mnt/mydata@bind | not in the volume for /mnt/mydata.

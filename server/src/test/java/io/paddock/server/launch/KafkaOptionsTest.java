@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class KafkaOptionsTest {
+    private static final String KEY = "-Dzookeeper.ssl.keyStore.location=/k.p12";
     private static final String REQUIRED = "-Dzookeeper.sessionRequireClientSASLAuth=true";
     private static final String JAAS = "-Djava.security.auth.login.config=";
 
@@ -197,6 +198,14 @@ final class KafkaOptionsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"protocol=TLSv1.3", "ciphersuites=TLS_AES_256_GCM_SHA384"})
+    void aChoiceAmongTheDefaultsForTlsIsTaken(String choice) throws Exception {
+        String option = "-Dzookeeper.ssl." + choice;
+
+        assertThat(host.with("KAFKA_OPTS=" + KEY + "~" + option).jvmPlan().given()).contains(option);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {JAAS + "client.conf", "@/missing", "@/limits", "\"-Dzookeeper.skipACL=yes\""})
     void anUnusableOptionThatRequiresNoAuthenticationIsOnlyNamed(String option) throws Exception {
         JvmPlan plan = host.file("/limits", "-Djute.maxbuffer=4096")
@@ -213,6 +222,7 @@ final class KafkaOptionsTest {
                 "-Djute.maxbuffer=4096",
                 "-Djavax.net.ssl.trustStore=ca.jks",
                 "-Djava.security.krb5.conf=k",
+                "-Djdk.tls.ephemeralDHKeySize=1024",
                 "-Dcom.sun.management.jmxremote.authenticate=true"
             })
     void otherRestrictionsOverrideTheDefaults(String option) throws Exception {
@@ -229,6 +239,10 @@ final class KafkaOptionsTest {
                 REQUIRED + "~" + JAAS + "client.conf | KAFKA_OPTS names the JAAS file client.conf",
                 "-Dzookeeper.sessionRequireClientSASLAuth=false PADDOCK_LAUNCH_EARLIER_KAFKA_OPTS=" + REQUIRED
                         + " | an environment file such as java.env changes",
+                "-Djava.security.properties=/p | KAFKA_OPTS has -Djava.security.properties, which may weaken",
+                KEY + "~-Djdk.tls.ephemeralDHKeySize=1024 | KAFKA_OPTS has -Djdk.tls.ephemeralDHKeySize,",
+                KEY + "~-Dzookeeper.ssl.enabledProtocols=TLSv1,TLSv1.2 | KAFKA_OPTS has -Dzookeeper.ssl.enabledP",
+                KEY + "~-Dzookeeper.ssl.ciphersuites=TLS_RSA_WITH_NULL_SHA256 | KAFKA_OPTS has -Dzookeeper.ssl.ciph",
                 "@/options | KAFKA_OPTS names the file of options @/options",
                 "-Xmx1g" + REQUIRED + " | KAFKA_OPTS has a property that Java would not read",
                 "Dzookeeper.skipACL=no PADDOCK_LAUNCH_KIND=kafka | KAFKA_OPTS has a property that Java would not read",

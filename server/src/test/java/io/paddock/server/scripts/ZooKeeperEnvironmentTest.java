@@ -169,12 +169,21 @@ class ZooKeeperEnvironmentTest {
     }
 
     /** Root keeps its user, and loses only its privilege to read every file. */
-    @Test
-    void aDefaultFileThatOnlySystemdMayReadCausesAWarning() throws Exception {
+    @ParameterizedTest
+    @CsvSource({
+        "etc/default/zookeeper, is not a file that the user",
+        "etc/zookeeper/conf/environment, is not a file that the user",
+        "etc/default, cannot look into",
+        "secret.env, java.env cannot include"
+    })
+    void anUnreadableEnvironmentFileStopsTheStartAndTheCheck(String closed, String message) throws Exception {
         Path conf = Files.createDirectories(folder.resolve("etc/zookeeper/conf"));
         Files.createDirectories(folder.resolve("etc/default"));
         Files.move(config, conf.resolve("zoo.cfg"));
-        Path file = Files.setPosixFilePermissions(write("etc/default/zookeeper", "JAVA_OPTS=-Xss1m"), Set.of());
+        write("etc/default/zookeeper", "JAVA_OPTS=-Xss1m");
+        write("etc/zookeeper/conf/environment", "ZOOCFG=zoo.cfg");
+        write("etc/zookeeper/conf/java.env", ". '" + write("secret.env", "A=b") + "'\nB=c");
+        Path file = Files.setPosixFilePermissions(folder.resolve(closed), Set.of());
         List<String> command = new ArrayList<>();
         if (Files.isReadable(file)) {
             command.addAll(List.of("setpriv", "--inh-caps=-all", "--bounding-set=-dac_override,-dac_read_search"));
@@ -182,9 +191,41 @@ class ZooKeeperEnvironmentTest {
         command.addAll(List.of(installation.script("start-server.sh").toString(), conf.toString()));
 
         Installation.Outcome started = installation.runProgram(Path.of("env"), command.toArray(String[]::new));
+        command.add("--check");
+        Installation.Outcome checked = installation.runProgram(Path.of("env"), command.toArray(String[]::new));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
+
+        assertThat(started.status()).as(started.text()).isEqualTo(2);
+        assertThat(started.text()).contains(file.toString(), message, "does not start");
+        assertThat(checked.status()).isEqualTo(2);
+        assertThat(checked.text()).isEqualTo(started.text());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            JVMFLAGS=-Xss1m -Dzookeeper.sessionRequireClientSASLAuth=true | a value with blanks needs quotes
+            JVMFLAGS=$(cat /missing/options)                              | sets JVMFLAGS with a command that fails
+            source /missing/secret.env                                    | cannot include /missing/secret.env
+            """)
+    void anEnvironmentFileThatLosesOptionsStopsTheStart(String line, String message) throws Exception {
+        for (String ending : List.of("", "\nA=b", "\r\nA=b")) {
+            write("java.env", line + ending);
+
+            Installation.Outcome rejected = run("start-server.sh", config.toString());
+
+            assertThat(rejected.text()).contains(message);
+            assertThat(rejected.status()).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void anEnvironmentFileMayHaveCommandsThatFailWithoutHarm() throws Exception {
+        String optional = "[ -f /missing ] && . /missing";
+        write("java.env", "ulimit -n nonsense\n. '" + write("more.env", optional) + "'\n" + optional);
+
+        Installation.Outcome started = run("start-server.sh", config.toString());
 
         assertThat(started.status()).as(started.text()).isZero();
-        assertThat(started.text()).startsWith("Warning: " + file + " is not a file that the user ");
     }
 
     @ParameterizedTest

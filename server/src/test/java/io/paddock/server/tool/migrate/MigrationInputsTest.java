@@ -120,10 +120,12 @@ class MigrationInputsTest {
         files.noteAuthentication(closed);
         files.begin();
         files.requireSameAuthentication(closed);
+        files.forgetAuthentication();
         files.end();
 
         assertThatThrownBy(() -> files.requireSameAuthentication(open)).hasMessageContaining("same Java options");
         files.requireSameAuthentication(closed);
+        files.forgetAuthentication();
         files.requireSameAuthentication(open);
     }
 
