@@ -2,21 +2,21 @@
 # Takes over from a running ZooKeeper with all its sessions, or goes back. Run each step on every machine, as ZooKeeper's user.
 #   migrate.sh check CONFIG
 #   migrate.sh prepare [--foreground] CONFIG
-#   migrate.sh switch [--stop COMMAND | --foreground] CONFIG
+#   migrate.sh switch [--stop COMMAND | --foreground] [--zookeeper-is-disabled] CONFIG
 #   migrate.sh back [--without-data] [--zookeeper-user USER] [--zookeeper-flags FLAGS] CONFIG
 #   migrate.sh finalize [--zookeeper-is-disabled] CONFIG
 # CONFIG is ZooKeeper's zoo.cfg. docs/operate/migrate.md has the whole procedure.
 # check: reports what would prevent or change the move, and changes nothing.
 # prepare: copies ZooKeeper's data while it serves. Returns once the copy is proved, and keeps following in the background.
 # switch: waits until ZooKeeper stops here, keeps it from starting again, and returns when Paddock serves. That needs a
-#   majority of the machines. It prepares first if necessary.
+#   majority of the machines. It prepares first if necessary. The server then moves ZooKeeper's version-2 aside.
 # --stop COMMAND: runs COMMAND to stop ZooKeeper, such as 'systemctl stop zookeeper'.
 # --foreground: becomes the server instead of returning, for containers.
 # back: checks that ZooKeeper can load Paddock's data, then stops Paddock and writes it. You then start ZooKeeper. Before the
 #   switch, it ends the migration. Run it as root if Paddock has another user.
 # --without-data: leaves ZooKeeper empty if this server's data is lost.
 # --zookeeper-user USER, --zookeeper-flags FLAGS: ZooKeeper's user, and its -Djute.maxbuffer or -Xmx, if they have changed.
-# finalize: moves ZooKeeper's old files aside after a migration or an import, so that a backup job that copies them fails.
+# finalize: moves version-2 aside where the server has not, so that a backup job that copies it fails, or names the obstacle.
 #   It deletes nothing. Run it as Paddock's user or as root, while Paddock runs.
 # --zookeeper-is-disabled: confirms that nothing starts a ZooKeeper before 3.6, which would then serve an empty tree.
 set -euo pipefail

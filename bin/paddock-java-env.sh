@@ -113,10 +113,11 @@ for paddock_place in '' "$paddock_folder"; do
     if grep -q -E '^[[:space:]]*(export +)?JAVA_OPTS=' "$paddock_file"; then paddock_sets_java_opts=yes; fi
     if grep -q -E '^[[:space:]]*(export +)?JAVA_HOME=' "$paddock_file"; then PADDOCK_FILE_HAS_HOME=yes; fi
     set +eu
+    paddock_trap=$(trap -p ERR)
     trap 'note_failed_command "$?" "$_" "$BASH_COMMAND"' ERR
     # shellcheck disable=SC1090
     if grep -q $'\r' "$paddock_file"; then eval "$(tr -d '\r' <"$paddock_file")"; else . "$paddock_file"; fi
-    trap - ERR
+    eval "${paddock_trap:-trap - ERR}"
     set +eu
     # This file may be a leftover, which neither ZooKeeper's own scripts nor Paddock 0.5.0 have read.
     if [ "$paddock_name" = default ]; then

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Checks its arguments as ZooKeeper's script does, so that existing cron jobs succeed, and deletes nothing.
 #   zkCleanup.sh [--config FOLDER] [SNAPSHOT_FOLDER] -n COUNT
-# A server purges its log and its snapshots by itself. ZooKeeper's files stay until 'paddock migrate finalize'.
+# A server purges its log and its snapshots by itself. ZooKeeper's old files stay in zookeeper-retired.
 
 # Automation often runs it with sh.
 [ -n "${BASH_VERSION:-}" ] || exec bash "$0" "$@"

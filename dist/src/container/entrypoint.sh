@@ -9,7 +9,7 @@
 set -euo pipefail
 action=${1:-start}
 [[ $action =~ ^(start|start-daemon|import|migrate|recover)$ ]] || exec "$@"
-if [[ $action == migrate && ! ${*:2} =~ ^(check|prepare|switch|(back|finalize)(\ --.*)?)$ ]]; then
+if [[ $action == migrate && ! ${*:2} =~ ^(check|prepare|(switch|back|finalize)(\ --.*)?)$ ]]; then
   printf 'Usage: migrate check|prepare|switch|back|finalize [OPTION...]\n' >&2
   exit 2
 fi
@@ -131,11 +131,12 @@ if [ "$action" = recover ]; then
 fi
 if [ "$action" = migrate ]; then run_migration_step "${@:2}"; fi
 if [ "$STEP" = SWITCH ]; then
-  if [ "$action" = start ]; then run_migration_step switch; fi
-  exec "$PADDOCK_HOME/bin/migrate.sh" switch "$CONFIG"
+  # This container has replaced ZooKeeper's.
+  if [ "$action" = start ]; then run_migration_step switch --zookeeper-is-disabled; fi
+  exec "$PADDOCK_HOME/bin/migrate.sh" switch --zookeeper-is-disabled "$CONFIG"
 fi
 if [ "$STEP" = IMPORT ]; then
-  printf 'Importing the data of ZooKeeper in %s. Its files stay unchanged.\n' "$DATA_DIR"
+  printf 'Importing the data of ZooKeeper in %s.\n' "$DATA_DIR"
   "$PADDOCK_HOME/bin/import-zookeeper.sh" "$CONFIG"
 fi
 if [ "$action" = start-daemon ]; then exec "$PADDOCK_HOME/bin/zkServer.sh" start "$CONFIG"; fi

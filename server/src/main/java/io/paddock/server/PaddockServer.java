@@ -68,6 +68,7 @@ import io.paddock.server.storage.SecretFile;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.past.PastFiles;
 import io.paddock.server.takeover.MigrationAnswers;
+import io.paddock.server.takeover.Retirement;
 import io.paddock.server.takeover.TakeoverFiles;
 import java.io.File;
 import java.io.IOException;
@@ -93,7 +94,7 @@ public final class PaddockServer implements AutoCloseable {
     private final StartupScope scope;
     private final Host host;
     private final DataDirectory data;
-    private final TakeoverFiles takeover;
+    private final Retirement retirement;
     private final AtomicBoolean hasServed = new AtomicBoolean();
 
     private final KeyFiles keys = new KeyFiles();
@@ -150,7 +151,7 @@ public final class PaddockServer implements AutoCloseable {
         statistics = new ServerStatistics(host.droppedLogMessages());
         operatorLogins = new OperatorLogins(config.periods().secret(), System::nanoTime);
         data = lockDirectories();
-        takeover = new TakeoverFiles(data);
+        retirement = new Retirement(config);
         budget = new MemoryBudget(config.limits().clientBytesMax());
         store = new StoreCondition(config, data, host.restart());
         scope.own(Part.STORE, store::close);
@@ -164,7 +165,7 @@ public final class PaddockServer implements AutoCloseable {
 
         StateOpener opener = new StateOpener(config.storage(), statistics, budget, fatal);
         HotCopy.settle(config, data, opener);
-        store.open(opener, takeover.isFounder());
+        store.open(opener, new TakeoverFiles(data).isFounder());
         PeerRequestHandler peerRequests =
                 new PeerRequestHandler(config, MigrationAnswers.afterCutover(data), host.listener()::waitingForPeers);
         ports.words().explainWith(peerRequests::trouble, peerRequests::missingServers);
@@ -441,7 +442,7 @@ public final class PaddockServer implements AutoCloseable {
         tasks.forService(
                 replicated.ensemble(),
                 new ServiceLevel(config, replication.leadership(), membership.admission(), gate, store::isBehind));
-        tasks.forFiles(keys, operatorLogins, listeners.secretRenewal(), ports.operators());
+        tasks.forFiles(keys, operatorLogins, listeners.secretRenewal(), ports.operators(), retirement);
         tasks.forAccessRules(gate);
         tasks.forOperators(listeners.services(), overview, figures, gate);
         DivergenceDetector divergence = new DivergenceDetector(
@@ -495,13 +496,7 @@ public final class PaddockServer implements AutoCloseable {
 
     /** A server that has a leader has its log too, or gets it. */
     private void endTakeover() {
-        new OptionalWork("remove the files of the migration").runIn(threads.files(), () -> {
-            try {
-                takeover.end();
-            } catch (IOException failed) {
-                LOG.info("cannot remove the files of the takeover; the next start tries again", failed);
-            }
-        });
+        new OptionalWork("remove the files of the migration").runIn(threads.files(), retirement::served);
     }
 
     /** Whether this server serves clients. Any thread. */

@@ -17,9 +17,7 @@ import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.security.auth.OperatorLogins;
 import io.paddock.server.security.tls.KeyFiles;
-import io.paddock.server.storage.DataDirectory;
-import io.paddock.server.storage.zookeeper.StaleFiles;
-import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
+import io.paddock.server.takeover.Retirement;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -96,7 +94,8 @@ record PeriodicTasks(ServerConfig config, ServerTimer timer, ServerThreads threa
     }
 
     /** Adds the tasks that wait for files and ports. */
-    void forFiles(KeyFiles keys, OperatorLogins logins, Runnable secretRenewal, OperatorPorts ports) {
+    void forFiles(
+            KeyFiles keys, OperatorLogins logins, Runnable secretRenewal, OperatorPorts ports, Retirement retirement) {
         Executor files = threads.files();
         if (keys.followsFiles()) {
             optional("check for new keys and certificates", timer.halfTickMs(), files, keys::follow);
@@ -108,9 +107,8 @@ record PeriodicTasks(ServerConfig config, ServerTimer timer, ServerThreads threa
         if (ports.hasClosedPorts()) {
             optional("open an HTTP port", SECOND_MS, ports::hasClosedPorts, files, ports::retry);
         }
-        StaleFiles stale = new StaleFiles(ZooKeeperFolders.of(DataDirectory.of(config)));
-        if (stale.hadZooKeeper()) {
-            optional("remove an empty version-2", SECOND_MS, files, stale::removeEmptyDirectories);
+        if (retirement.hadZooKeeper()) {
+            optional("move version-2 aside", SECOND_MS, files, retirement::run);
         }
     }
 

@@ -53,7 +53,8 @@ public record AdminServerSettings(
     private static final int SNAPSHOT_INTERVAL_MS = 300;
 
     static AdminServerSettings from(SettingSource source, ConfigEnvironment.TextFiles files) throws ConfigException {
-        boolean isPlaced = !source.text(PORT, "").isEmpty() || !source.text(ADDRESS, "").isEmpty();
+        boolean isPlaced =
+                !source.text(PORT, "").isEmpty() || !source.text(ADDRESS, "").isEmpty();
         boolean servesApi = source.flag(API);
         boolean isWanted = source.flag(ENABLE, isPlaced || servesApi);
         if (servesApi && !isWanted) {

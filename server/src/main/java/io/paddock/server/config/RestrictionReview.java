@@ -1,9 +1,8 @@
 package io.paddock.server.config;
 
-import java.util.List;
-
 import io.paddock.acl.AclScheme;
 import io.paddock.server.config.SettingSource.Setting;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

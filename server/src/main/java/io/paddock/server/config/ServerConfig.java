@@ -70,11 +70,14 @@ public record ServerConfig(
     /** Returns false for a setting for TLS, or an address, if this server has no port to which it applies. */
     public boolean isInUse(String setting) {
         if (setting.startsWith("ssl.quorum.")) {
-            return !peerTls.isNone() || !admin.server().tls().isNone() || !admin.metrics().tls().isNone();
+            return !peerTls.isNone()
+                    || !admin.server().tls().isNone()
+                    || !admin.metrics().tls().isNone();
         }
         return switch (setting) {
             case "admin.serverAddress" -> !admin.server().listen().isNone();
-            case "metricsProvider.className", "metricsProvider.httpHost" -> !admin.metrics().listen().isNone();
+            case "metricsProvider.className", "metricsProvider.httpHost" ->
+                !admin.metrics().listen().isNone();
             case "secureClientPortAddress" -> !clientPort.secureListen().isNone();
             default -> !setting.startsWith("ssl.") || !clientPort.tls().isNone();
         };

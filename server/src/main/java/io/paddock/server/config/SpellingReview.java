@@ -37,8 +37,10 @@ record SpellingReview(ServerConfig config, SettingSource source, ConfigEnvironme
         }
         return switch (name) {
             // ZooKeeper does not start without any client port, and a port in a server.N line must be the same one.
-            case "clientPort" -> !isAbsentThere || !config.clientPort().secureListen().isNone();
-            case "secureClientPort" -> !isAbsentThere || !config.clientPort().listen().isNone();
+            case "clientPort" ->
+                !isAbsentThere || !config.clientPort().secureListen().isNone();
+            case "secureClientPort" ->
+                !isAbsentThere || !config.clientPort().listen().isNone();
             case "metricsProvider.className" -> true;
             default -> difference.weakensAccess() && !isLoopbackAddress(difference);
         };
@@ -50,7 +52,9 @@ record SpellingReview(ServerConfig config, SettingSource source, ConfigEnvironme
     }
 
     private static ConfigException refusal(SettingDifference difference) {
-        String value = Secrets.isSecret(difference.name()) ? "VALUE" : difference.ours().text();
+        String value = Secrets.isSecret(difference.name())
+                ? "VALUE"
+                : difference.ours().text();
         return new ConfigException(difference.ours().origin() + ": " + difference.name() + " would be "
                 + difference.shown(difference.ours()) + ", which may widen access: ZooKeeper reads the same"
                 + " configuration as " + difference.shown(difference.theirs())

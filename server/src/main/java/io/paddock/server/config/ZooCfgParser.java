@@ -123,9 +123,13 @@ public final class ZooCfgParser {
     /** If the property is empty, or its file is missing or unreadable, Java silently trusts all public CAs. */
     private boolean hasJavaTrustStore(TlsSettings tls) throws ConfigException {
         String store = environment.systemProperties().getOrDefault(JAVA_TRUST_STORE, "");
-        boolean isUsed = tls.clientAuth() != TlsSettings.ClientAuth.NONE && tls.trustStore().isNone();
+        boolean isUsed = tls.clientAuth() != TlsSettings.ClientAuth.NONE
+                && tls.trustStore().isNone();
         // NONE stands for a store that is no file, such as a hardware token.
-        if (isUsed && !store.isEmpty() && !store.equals("NONE") && environment.files().read(Path.of(store)).isEmpty()) {
+        if (isUsed
+                && !store.isEmpty()
+                && !store.equals("NONE")
+                && environment.files().read(Path.of(store)).isEmpty()) {
             throw SettingSource.wrong(
                     new Setting(JAVA_TRUST_STORE, store, "-D" + JAVA_TRUST_STORE),
                     "certificates of every public authority would be trusted: expected the name of a file that exists");

@@ -1,10 +1,9 @@
 package io.paddock.server.launch;
 
-import io.paddock.server.config.SettingDefinition;
-
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
 import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.config.SettingDefinition;
 import io.paddock.server.config.SettingTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -242,7 +241,9 @@ final class ContainerSettings {
                 String usual = replaced.get().key();
                 String problem = written + " in " + variable + " replaces " + usual
                         + ", although ZooKeeper ignores that spelling.";
-                if (SettingTable.find(usual).filter(SettingDefinition::controlsAccess).isPresent()) {
+                if (SettingTable.find(usual)
+                        .filter(SettingDefinition::controlsAccess)
+                        .isPresent()) {
                     throw new ConfigException(problem + " That may widen access: remove it, or write " + usual + ".");
                 }
                 warnings.add(problem);

@@ -186,8 +186,10 @@ final class DirectoryChoice {
             }
         }
         if (volumes.outlasts(data, log)) {
-            warnings.add(lossOfServed("the Raft log is in " + log + ", which does not last as long as the volume for "
-                    + data + ". Keep that directory on a volume too, or the newest writes end with the container."));
+            String problem = "the Raft log is in " + log + ", which does not last as long as the volume for " + data
+                    + ". Keep that directory on a volume too, or the newest writes end with the container.";
+            // ZooKeeper's newest writes would be lost with that directory too.
+            warnings.add(ZooKeeperData.hasLog(host, log) ? problem : lossOfServed(problem));
         }
         return warnings;
     }

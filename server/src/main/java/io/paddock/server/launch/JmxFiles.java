@@ -50,10 +50,11 @@ record JmxFiles(Map<String, String> systemProperties) {
 
     private static Path readable(Properties settings, String kind, Path defaults) throws ConfigException {
         String property = JMX + kind + ".file";
-        Path file = Path.of(settings.getProperty(property, defaults.resolve("jmxremote." + kind).toString()));
+        Path file = Path.of(settings.getProperty(
+                property, defaults.resolve("jmxremote." + kind).toString()));
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-            throw new ConfigException(
-                    "Java cannot read the JMX " + kind + " file " + file + ": name a readable one in -D" + property + ".");
+            throw new ConfigException("Java cannot read the JMX " + kind + " file " + file
+                    + ": name a readable one in -D" + property + ".");
         }
         return file;
     }

@@ -1,7 +1,5 @@
 package io.paddock.server.launch;
 
-import javax.net.ssl.SSLSocketFactory;
-
 import io.paddock.server.config.AccessWidening;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLookup;
@@ -14,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Chooses the options for a server from the variables that Kafka's {@code zookeeper-server-start.sh} passes to Java.

@@ -28,7 +28,8 @@ record OverrideReview(Path file, ConfigLookup actual, ConfigLookup wanted) {
                 continue;
             }
             if (actual.isWeakerThan(wanted, line.key())
-                    || (ImageVariablesReview.isOwnRestriction(line.key()) && actual.text(line.key()).isEmpty())) {
+                    || (ImageVariablesReview.isOwnRestriction(line.key())
+                            && actual.text(line.key()).isEmpty())) {
                 throw new ConfigException(line.variable() + " would have no effect, because " + file
                         + " takes precedence. Add " + line.text() + " to that file, or remove the variable.");
             }

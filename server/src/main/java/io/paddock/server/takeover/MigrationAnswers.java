@@ -4,8 +4,8 @@ import io.paddock.server.ensemble.protocol.MigrationQuestion;
 import io.paddock.server.ensemble.protocol.Question;
 import io.paddock.server.ensemble.protocol.Responder;
 import io.paddock.server.storage.DataDirectory;
-import io.paddock.server.storage.zookeeper.Fence;
 import io.paddock.server.storage.zookeeper.LoggedTransaction;
+import io.paddock.server.storage.zookeeper.StaleFiles;
 import io.paddock.server.storage.zookeeper.ZooKeeperCopy;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
@@ -70,11 +70,12 @@ public final class MigrationAnswers implements Responder, MigrationQuestion.Hand
             return Optional.empty();
         }
         try {
-            if (new Fence(ZooKeeperFolders.of(data)).isFinal()) {
+            ZooKeeperFolders folders = new StaleFiles(ZooKeeperFolders.of(data)).whereabouts();
+            if (folders.files().isEmpty()) {
                 return Optional.empty();
             }
             long bytesMax = Math.min(TAIL_BYTES_MAX, Runtime.getRuntime().maxMemory() / SPARE_HEAP_SHARE);
-            return ZooKeeperCopy.transactionsAfter(ZooKeeperFolders.of(data), afterZxid, bytesMax);
+            return ZooKeeperCopy.transactionsAfter(folders, afterZxid, bytesMax);
         } catch (IOException failed) {
             LOG.info("cannot send ZooKeeper's last transactions: {}", failed.getMessage());
             return Optional.empty();

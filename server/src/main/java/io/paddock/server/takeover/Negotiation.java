@@ -156,7 +156,8 @@ final class Negotiation implements EarlyPeerChannel.Answers {
                             ? ", and no tree had a majority"
                             : "");
             LOG.warn("ZooKeeper's servers differed: {}", text);
-            files.addToReport(List.of("Difference: " + text + ". ZooKeeper's files are unchanged there."));
+            files.addToReport(
+                    List.of("Difference: " + text + ". Those servers keep ZooKeeper's files in zookeeper-retired."));
         }
         return own.deciding(chosen);
     }

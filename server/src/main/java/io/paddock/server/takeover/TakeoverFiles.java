@@ -7,6 +7,7 @@ import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.Set;
 
 /** The files of a takeover. Those that end with it are in {@link DataDirectory#takeover}. */
@@ -25,6 +27,9 @@ public record TakeoverFiles(DataDirectory data) {
 
     /** Exists from a step that requires clients to authenticate until the first start after the switch. */
     public static final String AUTHENTICATION = "requires-authentication";
+
+    /** Exists once the operator has confirmed that nothing starts ZooKeeper. */
+    public static final String DISABLED = "zookeeper-disabled";
 
     /** Returns whether a start of the server continues a takeover. */
     public boolean isInProgress() throws IOException {
@@ -115,6 +120,22 @@ public record TakeoverFiles(DataDirectory data) {
     /** Has the facts about ZooKeeper's process that a rollback needs. */
     public Path profile() {
         return data.root().resolve("zookeeper-profile");
+    }
+
+    /**
+     * Returns whether the migration has seen ZooKeeper 3.4 or 3.5, and the operator has not confirmed that it is disabled.
+     * Only a file in {@code version-2} keeps these releases from starting, so without it they would serve an empty tree.
+     */
+    public boolean needsDisabledZooKeeper() throws IOException {
+        Properties facts = new Properties();
+        facts.load(new StringReader(textOf(profile())));
+        return facts.getProperty("version", "").matches("3\\.[45]\\..*")
+                && !DurableFiles.exists(data.root().resolve(DISABLED));
+    }
+
+    /** Stores that confirmation until a rollback. */
+    public void noteDisabledZooKeeper() throws IOException {
+        DurableFiles.replace(data.root().resolve(DISABLED), new byte[0]);
     }
 
     /** Has the results of the latest proof, and the differences between the servers. */

@@ -1,18 +1,15 @@
 package io.paddock.server.tool;
 
-import io.paddock.server.storage.DataDirectory;
-
-import io.paddock.server.takeover.TakeoverFiles;
-
-import io.paddock.server.config.TlsSettings;
-
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.TlsSettings;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.server.security.auth.PeerSasl;
 import io.paddock.server.security.tls.CurrentTls;
+import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.takeover.TakeoverFiles;
 import java.io.IOException;
 import java.util.List;
 
@@ -40,7 +37,9 @@ public final class CheckMain {
 
     private static void readCredentials(ServerConfig config) throws IOException {
         for (TlsSettings tls : List.of(
-                config.clientPort().tls(), config.admin().server().tls(), config.admin().metrics().tls())) {
+                config.clientPort().tls(),
+                config.admin().server().tls(),
+                config.admin().metrics().tls())) {
             if (!tls.isNone()) {
                 CurrentTls.load(tls);
             }

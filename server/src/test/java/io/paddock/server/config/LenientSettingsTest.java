@@ -44,12 +44,18 @@ class LenientSettingsTest {
         assertThatThrownBy(() -> fixture.parseMore(line))
                 .hasMessageStartingWith("conf/zoo.cfg:3")
                 .hasMessageEndingWith(exact);
-        assertThat(fixture.parseMore(exact).notices()).noneMatch(notice -> notice.text().contains("ZooKeeper reads"));
+        assertThat(fixture.parseMore(exact).notices())
+                .noneMatch(notice -> notice.text().contains("ZooKeeper reads"));
     }
 
     @Test
     void anEmptyAddressOpensNoAdminPort() throws ConfigException {
-        assertThat(fixture.parseMore("admin.serverAddress=\nadmin.serverPort=").config().admin().server().listen().isNone())
+        assertThat(fixture.parseMore("admin.serverAddress=\nadmin.serverPort=")
+                        .config()
+                        .admin()
+                        .server()
+                        .listen()
+                        .isNone())
                 .isTrue();
     }
 
@@ -58,7 +64,8 @@ class LenientSettingsTest {
     void javasTrustStoreCountsOnlyIfItExists(String store) throws ConfigException {
         String lines = "secureClientPort=2281\nssl.keyStore.location=/k.p12\nX509AuthenticationProvider.superUser=CN=a";
 
-        assertThatThrownBy(() -> fixture.property("javax.net.ssl.trustStore", store).parseMore(lines))
+        assertThatThrownBy(() ->
+                        fixture.property("javax.net.ssl.trustStore", store).parseMore(lines))
                 .hasMessageContaining("every public authority");
         fixture.file("/ca.p12", "").property("javax.net.ssl.trustStore", "/ca.p12");
         assertThat(fixture.parseMore(lines).config().auth().hasJavaTrustStore()).isTrue();

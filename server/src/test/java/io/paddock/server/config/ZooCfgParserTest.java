@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -227,10 +228,17 @@ class ZooCfgParserTest {
         String value = line.substring(line.indexOf('=') + 1);
 
         ParsedConfig plain = withUsers().parseMore(line);
-        ParsedConfig prefixed = withUsers().parseMore("zookeeper." + line);
-        ParsedConfig property = withUsers().property("zookeeper." + key, value).parseMore("");
+        List<ParsedConfig> readings = new ArrayList<>(List.of(plain));
+        // The places that ZooKeeper ignores must not widen access.
+        SettingDefinition row = SettingTable.get(key);
+        if (!row.controlsAccess()) {
+            readings.add(withUsers().parseMore("zookeeper." + line));
+        }
+        if (!row.controlsAccess() || row.place() != SettingDefinition.Place.FILE) {
+            readings.add(withUsers().property("zookeeper." + key, value).parseMore(""));
+        }
 
-        for (ParsedConfig parsed : List.of(plain, prefixed, property)) {
+        for (ParsedConfig parsed : readings) {
             assertThat(reading.apply(parsed.config())).isEqualTo(expected);
             assertThat(parsed.notices()).allMatch(notice -> notice.text().contains("although ZooKeeper reads"));
         }
@@ -445,7 +453,9 @@ class ZooCfgParserTest {
         ServerConfig config = fixture.parseMore(secrets).config();
 
         assertThat(config.toString()).doesNotContain("hush").contains("password=<hidden>");
-        assertThat(fixture.parseMore("DigestAuthenticationProvider.superDigest=hush4").notices().toString())
+        assertThat(fixture.parseMore("DigestAuthenticationProvider.superDigest=hush4")
+                        .notices()
+                        .toString())
                 .contains("is not a digest")
                 .doesNotContain("hush4");
         assertThatThrownBy(() -> fixture.parseMore("zookeeper.DigestAuthenticationProvider.superDigest=hush4"))

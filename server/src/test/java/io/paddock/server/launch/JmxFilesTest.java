@@ -19,7 +19,12 @@ class JmxFilesTest {
         Path passwords = directory.resolve("passwords");
         Path access = directory.resolve("access");
         Map<String, String> properties = new HashMap<>(Map.of(
-                JMX + "port", "1", JMX + "password.file", passwords.toString(), JMX + "access.file", access.toString()));
+                JMX + "port",
+                "1",
+                JMX + "password.file",
+                passwords.toString(),
+                JMX + "access.file",
+                access.toString()));
         JmxFiles files = new JmxFiles(properties);
 
         assertThatThrownBy(files::check).hasMessageContaining("cannot read the JMX password file " + passwords);

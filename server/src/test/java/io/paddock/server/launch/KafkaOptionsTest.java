@@ -202,7 +202,8 @@ final class KafkaOptionsTest {
     void aChoiceAmongTheDefaultsForTlsIsTaken(String choice) throws Exception {
         String option = "-Dzookeeper.ssl." + choice;
 
-        assertThat(host.with("KAFKA_OPTS=" + KEY + "~" + option).jvmPlan().given()).contains(option);
+        assertThat(host.with("KAFKA_OPTS=" + KEY + "~" + option).jvmPlan().given())
+                .contains(option);
     }
 
     @ParameterizedTest

@@ -179,6 +179,11 @@ class LaunchMainTest {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("expected JMXAUTH=true");
 
         variables.put("JMXAUTH", "true");
+        assertThat(check()).isEqualTo(2);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("cannot read the JMX password file passwords");
+
+        Path passwords = Files.createTempFile(folder, "passwords", "");
+        variables.put("JVMFLAGS", "-Dcom.sun.management.jmxremote.password.file=" + passwords);
         assertThat(check()).isZero();
     }
 

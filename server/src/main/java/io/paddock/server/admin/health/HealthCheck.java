@@ -210,8 +210,8 @@ final class HealthCheck {
                         "backup-stale",
                         "A backup job that copies version-2 saves old data: servers " + ids
                                 + " still have ZooKeeper's files, which Paddock does not update.",
-                        schedule + " When you have decided to stay with Paddock, run `paddock migrate finalize` on each"
-                                + " of these machines."));
+                        schedule + " Then run `paddock migrate finalize` on each of these machines: it moves the files"
+                                + " aside, or names the obstacle."));
     }
 
     private static Problem ofEnsemble(Severity severity, String kind, String text, String remedy) {

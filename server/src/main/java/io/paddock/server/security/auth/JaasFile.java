@@ -134,11 +134,13 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
                 .flatMap(login -> login.getOptions().keySet().stream())
                 .filter(option -> DigestUsers.isUser(option) && !option.startsWith(DigestUsers.USER_PREFIX))
                 .sorted()
-                .map(option -> "has the option " + option + ", which ZooKeeper ignores and which would admit a user here:"
-                        + " remove it, or begin it with " + DigestUsers.USER_PREFIX);
+                .map(option ->
+                        "has the option " + option + ", which ZooKeeper ignores and which would admit a user here:"
+                                + " remove it, or begin it with " + DigestUsers.USER_PREFIX);
         Stream<String> name = section.equals(wantedSection)
                 ? Stream.empty()
-                : Stream.of("would admit users here, although ZooKeeper ignores it: remove it, or name it " + wantedSection);
+                : Stream.of("would admit users here, although ZooKeeper ignores it: remove it, or name it "
+                        + wantedSection);
         return Stream.concat(name, options).toList();
     }
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * atomically, whereas a renamed folder would let ZooKeeper start empty. A server that was past that point cannot join a
  * leader, because folders have the names of the files through which it stores an epoch.
  *
- * <p>A finalized migration leaves no {@code version-2} for that log. ZooKeeper 3.6 and later delete the file {@code
+ * <p>A server that has served leaves no {@code version-2} for that log. ZooKeeper 3.6 and later delete the file {@code
  * initialize} next to it at each start, and fail if that is a directory with a file.
  */
 public record Fence(ZooKeeperFolders folders) {

@@ -26,9 +26,6 @@ public record StaleFiles(ZooKeeperFolders layout) {
 
     private static final Logger LOG = LoggerFactory.getLogger(StaleFiles.class);
 
-    /** Hides a file from a job that searches the whole directory for ZooKeeper's names. */
-    private static final String PREFIX = "old-";
-
     private static final String NAMES = "{snapshot,log}.*";
 
     private List<Path> directories() {
@@ -90,6 +87,26 @@ public record StaleFiles(ZooKeeperFolders layout) {
         return List.copyOf(places);
     }
 
+    /** Returns the directories that have ZooKeeper's last files, whether they are retired or not. */
+    public ZooKeeperFolders whereabouts() throws IOException {
+        return new ZooKeeperFolders(whereabouts(layout.snapshots()), whereabouts(layout.logs()));
+    }
+
+    private static Path whereabouts(Path directory) throws IOException {
+        Path retired = directory.resolveSibling(RETIRED);
+        int last = freeNumber(retired) - 1;
+        return last == 0 || !dataIn(directory).isEmpty() ? directory : retired.resolve(Integer.toString(last));
+    }
+
+    private static int freeNumber(Path retired) throws IOException {
+        int number = 1;
+        while (isPresent(retired.resolve(Integer.toString(number)))) {
+            number++;
+        }
+        return number;
+    }
+
+    /** Fails if {@link #retire} cannot rename a directory. */
     private static void refuseMountPoint(Path directory) throws IOException {
         if (!DurableFiles.isDirectory(directory)) {
             return;
@@ -97,24 +114,20 @@ public record StaleFiles(ZooKeeperFolders layout) {
         Path real = directory.toRealPath();
         if (!Files.getAttribute(real, "unix:dev").equals(Files.getAttribute(real.resolveSibling("."), "unix:dev"))) {
             throw new IOException(real + " is a mount point, which cannot be renamed. Paddock does not use it:"
-                    + " unmount it, or remove that volume from the container, and run this command again");
+                    + " unmount it, or remove that volume from the container");
         }
     }
 
     /** Each run has its own number, so none replaces the files of another. */
     private static Path setAside(Path directory) throws IOException {
         Path retired = Files.createDirectories(directory.resolveSibling(RETIRED));
-        int number = 1;
-        while (isPresent(retired.resolve(Integer.toString(number)))) {
-            number++;
-        }
-        DurableFiles.move(directory, retired.resolve(Integer.toString(number)));
+        DurableFiles.move(directory, retired.resolve(Integer.toString(freeNumber(retired))));
         return retired;
     }
 
     private static void disguise(Path directory) throws IOException {
         for (Path file : dataIn(directory)) {
-            DurableFiles.move(file, file.resolveSibling(PREFIX + file.getFileName()));
+            DurableFiles.move(file, file.resolveSibling(ZooKeeperFolders.RETIRED_PREFIX + file.getFileName()));
         }
     }
 

@@ -23,6 +23,9 @@ public record ZooKeeperFolders(Path snapshots, Path logs) {
     static final String CURRENT_EPOCH = "currentEpoch";
     static final String ACCEPTED_EPOCH = "acceptedEpoch";
 
+    /** Hides a retired file from a job that searches the whole directory for ZooKeeper's names. */
+    static final String RETIRED_PREFIX = "old-";
+
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.([0-9a-f]{1,16})(\\.gz|\\.snappy)?");
     private static final Pattern LOG = Pattern.compile("log\\.([0-9a-f]{1,16})");
     private static final int HEX = 16;
@@ -56,7 +59,7 @@ public record ZooKeeperFolders(Path snapshots, Path logs) {
         }
         try (Stream<Path> list = Files.list(folder)) {
             for (Path file : list.toList()) {
-                Matcher name = names.matcher(file.getFileName().toString());
+                Matcher name = names.matcher(originalName(file));
                 // A link without a target would look like a file that ZooKeeper purges again and again.
                 if (name.matches() && !name.group().equals(DataDirectory.ZOOKEEPER_FENCE) && !Files.notExists(file)) {
                     files.put(Long.parseUnsignedLong(name.group(1), HEX), file);
@@ -64,6 +67,12 @@ public record ZooKeeperFolders(Path snapshots, Path logs) {
             }
         }
         return files;
+    }
+
+    private static String originalName(Path file) {
+        String name = file.getFileName().toString();
+        boolean isRetired = file.resolveSibling("..").normalize().endsWith(StaleFiles.RETIRED);
+        return isRetired && name.startsWith(RETIRED_PREFIX) ? name.substring(RETIRED_PREFIX.length()) : name;
     }
 
     /** Returns the epoch of the last leader that this server has synchronised with, or 0 for a standalone server. */

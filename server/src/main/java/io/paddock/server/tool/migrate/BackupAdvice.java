@@ -9,11 +9,10 @@ public final class BackupAdvice {
 
     private BackupAdvice() {}
 
-    /** Returns the warning about ZooKeeper's files, followed by the alternatives. */
+    /** Returns what happens to ZooKeeper's files, followed by the alternatives. */
     public static String of(ServerConfig config) {
-        return "Backups: Paddock does not write to version-2, so a job that copies that directory would keep saving old"
-                + " data.\n" + schedule(config) + "\nWhen you have decided to stay with Paddock, run '"
-                + Launcher.migrateCommand() + " finalize' on each machine. Such a job then fails.";
+        return "Backups: once Paddock serves, it moves version-2 aside, so a job that copies that directory fails.\n"
+                + schedule(config);
     }
 
     static String schedule(ServerConfig config) {

@@ -41,7 +41,7 @@ public record MigrateArguments(Step step, String configFile, Map<String, String>
             return switch (this) {
                 case CHECK -> Set.of();
                 case PREPARE -> Set.of(FOREGROUND);
-                case SWITCH -> Set.of(FOREGROUND, STOP);
+                case SWITCH -> Set.of(FOREGROUND, STOP, DISABLED);
                 case BACK -> Set.of(WITHOUT_DATA, USER, FLAGS);
                 case FINALIZE -> Set.of(DISABLED);
             };

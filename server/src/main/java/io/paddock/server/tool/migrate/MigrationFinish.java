@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The step {@code finalize}, which retires ZooKeeper's files after a migration or an import of any release. It runs next
- * to the server, which does not use them.
+ * The step {@code finalize}. A server retires ZooKeeper's files by itself, so this step only has work where the server must
+ * not or cannot: for a release of ZooKeeper that could start empty, or for files that only root may move.
  */
 record MigrationFinish(ServerConfig config, MigrateArguments arguments, Consumer<String> out) {
 
@@ -29,11 +29,7 @@ record MigrationFinish(ServerConfig config, MigrateArguments arguments, Consumer
         String version = ZooKeeperProfile.lastSeen(migration)
                 .map(ZooKeeperProfile::version)
                 .orElse("");
-        boolean canStartEmpty = version.matches("3\\.[45]\\..*");
-        if (canStartEmpty && !arguments.has(MigrateArguments.DISABLED)) {
-            throw unchanged("Without its files, ZooKeeper " + version + " would start with an empty tree. Disable or"
-                    + " remove its service, and confirm that with " + MigrateArguments.DISABLED + ".");
-        }
+        requireDisabledZooKeeper(migration, arguments);
 
         List<Path> places = new StaleFiles(ZooKeeperFolders.of(data)).retire();
 
@@ -47,6 +43,16 @@ record MigrationFinish(ServerConfig config, MigrateArguments arguments, Consumer
             out.accept("Disable ZooKeeper's service: a release before 3.6 could now start with an empty tree.");
         }
         out.accept(BackupAdvice.schedule(config));
+    }
+
+    /** Fails unless ZooKeeper cannot start without its files, or the operator confirms that nothing starts it. */
+    static void requireDisabledZooKeeper(TakeoverFiles migration, MigrateArguments arguments) throws IOException {
+        if (migration.needsDisabledZooKeeper() && !arguments.has(MigrateArguments.DISABLED)) {
+            throw unchanged(
+                    "Paddock moves ZooKeeper's old files aside, and ZooKeeper 3.4 or 3.5 would then start with an"
+                            + " empty tree. Disable its service, and confirm that with " + MigrateArguments.DISABLED
+                            + ".");
+        }
     }
 
     /** Otherwise ZooKeeper's files may be the only ones, or the newer ones. */

@@ -25,6 +25,7 @@ import io.paddock.server.storage.DirectoryLock;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.server.storage.past.PastFiles;
 import io.paddock.server.storage.zookeeper.Fence;
+import io.paddock.server.storage.zookeeper.StaleFiles;
 import io.paddock.server.storage.zookeeper.ZooKeeperExport;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import io.paddock.server.takeover.AcceptorState;
@@ -60,7 +61,7 @@ final class MigrationRollback {
     private static final Pattern OWN = Pattern.compile(
             "checkpoints|changes|past-replay|store-[0-9]+|identity|seen-servers|listed-servers|log-directory|applying|skipped-entries(?:\\.copy)?"
                     + "|store\\.replaced|diverged|store-is-damaged|recovery-order|store-is-behind|replacement|operator-secret(?:\\.tmp|\\.html)?|open-operators|purged|imported|"
-                    + TakeoverFiles.AUTHENTICATION + "|" + TakeoverFiles.DECISION);
+                    + TakeoverFiles.AUTHENTICATION + "|" + TakeoverFiles.DISABLED + "|" + TakeoverFiles.DECISION);
 
     private static final long EPOCH_STEP = 100_000;
     private static final int DRY_RUNS_MAX = 5;
@@ -164,6 +165,10 @@ final class MigrationRollback {
         }
         if (!DurableFiles.exists(data.goingBack())) {
             export.forgetKept();
+            if (fence.isFinal()) {
+                // The stop of the server may have interrupted this, and left version-2 as a link that leads nowhere.
+                new StaleFiles(folders).retire();
+            }
         }
         begin();
         fence.raise();

@@ -33,6 +33,7 @@ import java.util.function.Predicate;
 public final class MigrationSteps {
     private static final long POLL_MS = 50;
     private static final long OBSTACLE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long RETIREMENT_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final String SERVING = "serving ";
     private static final String WAITING = "waiting-for-peers";
     private static final String FAILED = "failed: ";
@@ -104,6 +105,12 @@ public final class MigrationSteps {
     /** Returns when Paddock serves. With {@code --foreground}, it only prepares the start of the server. */
     public void switchOver() throws IOException, InterruptedException {
         begin();
+        if (!hasSwitched()) {
+            MigrationFinish.requireDisabledZooKeeper(files, arguments);
+        }
+        if (arguments.has(MigrateArguments.DISABLED)) {
+            files.noteDisabledZooKeeper();
+        }
         if (arguments.has(MigrateArguments.FOREGROUND)) {
             files.signal(files.switchRequest());
             out.accept(BackupAdvice.of(config));
@@ -122,12 +129,24 @@ public final class MigrationSteps {
                 throw new Failure("The command to stop ZooKeeper has failed with status " + status + ". " + AGAIN);
             }
             String serving = await(server, state -> state.startsWith(SERVING));
-            if (new StaleFiles(ZooKeeperFolders.of(files.data())).exist()) {
-                out.accept(BackupAdvice.of(config));
-            }
+            out.accept(BackupAdvice.of(config));
             out.accept("Paddock serves on " + serving.substring(SERVING.length()) + " (process " + server.pid() + ").");
+            awaitRetirement();
         } finally {
             withdraw();
+        }
+    }
+
+    private void awaitRetirement() throws IOException, InterruptedException {
+        StaleFiles stale = new StaleFiles(ZooKeeperFolders.of(files.data()));
+        long startNanos = System.nanoTime();
+        while (stale.exist()) {
+            if (System.nanoTime() - startNanos >= RETIREMENT_NANOS) {
+                throw new Failure("The cutover is complete, but version-2 is still there, so a job that copies it would"
+                        + " save old data. Run '" + Launcher.migrateCommand()
+                        + " finalize', which names the obstacle.");
+            }
+            TimeUnit.MILLISECONDS.sleep(POLL_MS);
         }
     }
 

@@ -2,6 +2,7 @@ package io.paddock.server.tool.migrate;
 
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.zookeeper.StaleFiles;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,7 +70,10 @@ record ZooKeeperUser(int id, List<Integer> groupIds) {
 
     /** Returns the owner of ZooKeeper's files, unless they were given to Paddock's service. */
     static ZooKeeperUser assumed(DataDirectory data) throws IOException {
-        Path files = ZooKeeperFolders.of(data).snapshots().toAbsolutePath();
+        Path files = new StaleFiles(ZooKeeperFolders.of(data))
+                .whereabouts()
+                .snapshots()
+                .toAbsolutePath();
         while (!DurableFiles.exists(files)) {
             files = Objects.requireNonNull(files.getParent(), "the root exists");
         }

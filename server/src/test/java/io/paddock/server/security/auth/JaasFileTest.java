@@ -108,7 +108,9 @@ class JaasFileTest {
 
     @Test
     void usersThatZooKeeperIgnoresStopTheStart() {
-        String file = SAMPLE.replace("user_bob", "User_bob").replace("user_super", "user-super").replace("Server {", "server {");
+        String file = SAMPLE.replace("user_bob", "User_bob")
+                .replace("user_super", "user-super")
+                .replace("Server {", "server {");
 
         assertThatThrownBy(() -> SaslPolicy.read(settings(file.getBytes(StandardCharsets.UTF_8))))
                 .isInstanceOf(IOException.class)

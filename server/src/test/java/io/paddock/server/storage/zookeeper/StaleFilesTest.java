@@ -88,6 +88,18 @@ class StaleFilesTest {
         assertThat(everything()).isEqualTo(after);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"ONE_DIRECTORY", "SEPARATE_LOG"})
+    void aServerThatSwitchesLateCanStillGetTheRetiredLog(Layout layout) throws Exception {
+        StaleFiles stale = new StaleFiles(create(layout));
+        assertThat(stale.whereabouts()).isEqualTo(stale.layout());
+
+        stale.retire();
+
+        assertThat(stale.whereabouts().logFiles()).containsOnlyKeys(6L);
+        assertThat(stale.whereabouts().snapshotFiles()).containsOnlyKeys(5L);
+    }
+
     @Test
     void filesThatAppearAgainAreReportedAndReplaceNoEarlierOnes() throws Exception {
         ZooKeeperFolders directories = create(Layout.ONE_DIRECTORY);

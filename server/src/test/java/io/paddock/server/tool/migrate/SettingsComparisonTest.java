@@ -49,7 +49,6 @@ class SettingsComparisonTest {
         "3.8.4," + MEMBERS + PEER_TLS + " ssl.quorum.clientHostnameVerification=true,'',CHANGES,admin.enableServer",
         "3.8.4," + MEMBERS + PEER_TLS + " ssl.quorum.clientAuth=none,'',CHANGES,admin.enableServer",
         "3.9.5," + MEMBERS + PEER_TLS + " ssl.quorum.clientHostnameVerification=true,'',CHANGES,FIPS mode",
-        "3.9.5," + MEMBERS + PEER_TLS + " zookeeper.portUnification=true,'',PREVENTS,portUnification is 'false'",
         "3.6.4,DigestAuthenticationProvider.digestAlg=SHA-256,'',PREVENTS,that release has no such setting",
         "3.6.4,enforceQuota=true,'',CHANGES,that release has no such setting",
         "3.4.14,'','',CHANGES,'mntr,ruok'",

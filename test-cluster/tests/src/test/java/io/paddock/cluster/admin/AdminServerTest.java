@@ -137,8 +137,13 @@ final class AdminServerTest {
     }
 
     private static void startWithPorts(ServerKind kind, int size) throws IOException {
-        LocalEnsemble ensemble = LocalEnsemble.prepare(
-                EnsembleSettings.of(kind, size).embedded().withSteadyLeader().withConfig("admin.enableServer", "true"));
+        EnsembleSettings settings =
+                EnsembleSettings.of(kind, size).embedded().withSteadyLeader().withConfig("admin.enableServer", "true");
+        if (kind == ServerKind.PADDOCK) {
+            settings = settings.withConfig(
+                    "metricsProvider.className", "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider");
+        }
+        LocalEnsemble ensemble = LocalEnsemble.prepare(settings);
         ENSEMBLES.add(ensemble);
         for (ServerProcess server : ensemble.servers()) {
             int port = FreePorts.next();
@@ -146,8 +151,6 @@ final class AdminServerTest {
             List<String> all = new ArrayList<>();
             if (kind == ServerKind.PADDOCK) {
                 METRICS_PORTS.add(FreePorts.next());
-                all.add("-Dzookeeper.metricsProvider.className="
-                        + "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider");
                 all.add("-Dzookeeper.metricsProvider.httpHost=127.0.0.1");
                 all.add("-Dzookeeper.metricsProvider.httpPort=" + metricsPort());
             }

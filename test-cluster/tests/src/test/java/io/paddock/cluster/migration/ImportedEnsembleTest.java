@@ -48,7 +48,7 @@ final class ImportedEnsembleTest {
                         .containsPattern("(?m)_format\t" + EnsembleFormat.CURRENT + "$");
             }
             restoreABackup(machines.get(0), shell);
-            finalizeMigration(machines.get(0), shell);
+            failOldBackupJobs(machines.get(0), shell);
             shell.run(PATIENT, "create", "/new", "from Paddock");
             for (Machine machine : machines) {
                 machine.goBack();
@@ -65,7 +65,7 @@ final class ImportedEnsembleTest {
     /** The second server must not serve a tree of its own, not even while the first one is down. */
     private static void importTwice(Machine first, Machine second, Machine empty) throws Exception {
         assertThat(ZooKeeperImport.run(first.paddock(), 0))
-                .contains("would keep saving old data", "paddock.backupIntervalHours=24", "migrate finalize");
+                .contains("it moves version-2 aside", "paddock.backupIntervalHours=24");
         ZooKeeperImport.run(second.paddock(), 0);
         ServerProcess rival = second.paddock();
         second.startPaddock();
@@ -110,13 +110,11 @@ final class ImportedEnsembleTest {
         assertThat(shell.run(PATIENT, "snapshot", "restore", file, "--yes")).contains("Restored");
     }
 
-    private static void finalizeMigration(Machine machine, EmbeddedShell shell) throws Exception {
+    private static void failOldBackupJobs(Machine machine, EmbeddedShell shell) throws Exception {
         List<Path> directories = List.of(machine.paddock().dataFolder(), logDirectory(machine));
-        Deadline.in(TIMEOUT).await("the notice", () -> health(shell).contains("servers [1] still have ZooKeeper's"));
-        assertThat(NightlyJob.succeedingIn(directories.get(0))).containsExactly(NightlyJob.values());
-
-        machine.migrate("finalize");
-
+        for (Path directory : directories) {
+            NightlyJob.awaitFailureIn(directory);
+        }
         Deadline.in(TIMEOUT)
                 .await("the notice ends", () -> health(shell).matches("(?s)(?!.*version-2).*No server has a backup.*"));
         machine.paddock().stop();
@@ -125,9 +123,7 @@ final class ImportedEnsembleTest {
         machine.startPaddock();
         machine.awaitStatus("serving");
         for (Path directory : directories) {
-            Deadline.in(TIMEOUT)
-                    .await("the empty directory goes", () -> Files.notExists(directory.resolve("version-2")));
-            assertThat(NightlyJob.succeedingIn(directory)).isEmpty();
+            NightlyJob.awaitFailureIn(directory);
         }
     }
 

@@ -93,7 +93,7 @@ final class MigratePageTest {
 
                 assertThat(result.output())
                         .contains("with status 1. If ZooKeeper stops here", "first: 0")
-                        .contains("Paddock has not served here yet", "would keep saving old data");
+                        .contains("Paddock has not served here yet", "it moves version-2 aside");
             } finally {
                 installation.run("bin/stop-server.sh", config);
             }
@@ -128,13 +128,13 @@ final class MigratePageTest {
                         .await(
                                 machine.paddock() + " has a role",
                                 () -> machine.paddock().words().role().isPresent());
+                assertThat(machine.paddock().dataFolder().resolve("version-2")).doesNotExist();
                 machine.zooKeeper().awaitExit(Deadline.in(TIMEOUT));
                 machine.assertThatZooKeeperCannotStart();
             }
         } else if (step.equals("finalize")) {
             for (Machine machine : site.machines()) {
-                assertThat(NightlyJob.succeedingIn(machine.paddock().dataFolder()))
-                        .isEmpty();
+                NightlyJob.awaitFailureIn(machine.paddock().dataFolder());
             }
         } else if (step.equals("back")) {
             site.resumeZooKeepers();

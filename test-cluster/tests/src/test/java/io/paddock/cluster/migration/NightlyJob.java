@@ -1,7 +1,11 @@
 package io.paddock.cluster.migration;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.paddock.cluster.client.ChildCommand;
+import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +20,21 @@ public enum NightlyJob {
 
     NightlyJob(String command) {
         this.command = command;
+    }
+
+    /** Waits until a server that serves has moved {@code version-2} aside, and expects every job to fail then. */
+    public static void awaitFailureIn(Path directory) throws IOException, InterruptedException {
+        Deadline.in(Machine.TIMEOUT)
+                .await(
+                        "version-2 leaves " + directory,
+                        () -> Files.notExists(directory.resolve("version-2"))
+                                && !hasOriginalNames(directory.resolve("zookeeper-retired/1")));
+        assertThat(succeedingIn(directory)).isEmpty();
+    }
+
+    private static boolean hasOriginalNames(Path retired) {
+        String[] names = retired.toFile().list((parent, name) -> name.matches("(snapshot|log)\\..*"));
+        return names != null && names.length > 0;
     }
 
     /** Runs all jobs in a {@code dataDir} or {@code dataLogDir}, and returns those that exit with status 0. */

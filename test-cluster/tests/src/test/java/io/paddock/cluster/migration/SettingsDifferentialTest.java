@@ -1,8 +1,7 @@
 package io.paddock.cluster.migration;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.config.ConfigEnvironment;
 import io.paddock.server.config.ConfigException;

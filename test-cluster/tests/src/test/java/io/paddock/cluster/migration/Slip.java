@@ -204,7 +204,7 @@ enum Slip {
     /** Only root can make this mistake. */
     private static void giveAway(Machine machine) throws Exception {
         if (System.getProperty("user.name").equals("root")) {
-            Path files = machine.paddock().dataFolder().resolve("version-2");
+            Path files = machine.paddock().dataFolder().resolve("zookeeper-retired");
             assertThat(ChildCommand.run(List.of("chown", "-R", "nobody", files.toString()))
                             .status())
                     .isZero();
@@ -216,9 +216,10 @@ enum Slip {
         Machine observer = site.unlistedObserver();
         Path files = Files.createDirectories(observer.paddock().dataFolder().resolve("version-2"));
         Files.createDirectory(files.resolveSibling("takeover"));
-        for (String prefix : List.of("snapshot.", "log.")) {
-            for (Path file : files(site.machines().get(0), prefix)) {
-                Files.copy(file, files.resolve(file.getFileName()));
+        Path first = site.machines().get(0).paddock().dataFolder();
+        try (Stream<Path> retired = Files.list(first.resolve("zookeeper-retired/1"))) {
+            for (Path file : retired.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, files.resolve(file.getFileName().toString().replace("old-", "")));
             }
         }
         try {

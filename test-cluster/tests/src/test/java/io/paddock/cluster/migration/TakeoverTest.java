@@ -100,6 +100,7 @@ final class TakeoverTest {
 
         applications.check("switched");
         for (Machine machine : site.machines()) {
+            NightlyJob.awaitFailureIn(machine.paddock().dataFolder());
             machine.assertThatZooKeeperCannotStart();
         }
         awaitDeletion(site, "/abandoned-on-zookeeper");

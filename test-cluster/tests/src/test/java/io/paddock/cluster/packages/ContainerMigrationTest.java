@@ -95,9 +95,9 @@ final class ContainerMigrationTest {
             Deadline.in(TIMEOUT)
                     .await("Paddock serves", () -> server.words().role().isPresent() || !container.isAlive());
 
-            assertThat(server.log()).content().contains("would keep saving old data");
+            assertThat(server.log()).content().contains("it moves version-2 aside");
             assertThat(server.words().answer("mntr")).containsPattern("(?m)_format\t" + EnsembleFormat.CURRENT + "$");
-            assertThat(shell.run("health", "-p")).contains("version-2 saves old data");
+            NightlyJob.awaitFailureIn(server.dataFolder());
             shell.run("create", "/new", "from Paddock");
             migrate(server, "finalize");
             assertThat(NightlyJob.succeedingIn(server.dataFolder())).isEmpty();

@@ -59,7 +59,9 @@ final class SettingsTest {
         settings = way.give(settings, "enforceQuota", "true");
         settings = way.give(settings, "znode.container.checkIntervalMs", "50");
         settings = way.give(settings, "znode.container.maxPerMinute", "60000");
-        settings = way.give(settings, "DigestAuthenticationProvider.superDigest", SUPER_DIGEST);
+        // ZooKeeper ignores a line with the prefix, so such a line cannot name a super user.
+        Way forAccess = way == Way.FILE_WITH_PREFIX ? Way.FILE : way;
+        settings = forAccess.give(settings, "DigestAuthenticationProvider.superDigest", SUPER_DIGEST);
         settings = way.give(settings, "jute.maxbuffer", "5000");
         settings = way.give(settings, "maxSessionTimeout", "19000");
         try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
