@@ -10,8 +10,9 @@
 # environment, and DB_PASSWORD. PADDOCK_AUTH has the login of the user "deploy" in that job, and in the other two a login
 # that may only read. REVIEW_ID is that login as an ACL names it.
 #
-# Give review and deploy the same random PADDOCK_PLAN_KEY, and pass the plan between them as an artifact. Keep the
-# rollback files private: they contain the earlier secrets.
+# Give review and deploy the same random PADDOCK_PLAN_KEY, and pass the plan between them as an artifact. The
+# deploy job writes rollback files below XDG_STATE_HOME. Keep that directory, and keep it private: they contain the
+# earlier secrets.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 shell=${PADDOCK_SHELL:-$here/../bin/shell.sh}
@@ -38,7 +39,7 @@ demonstrate() {
   local reader=digest:review:example
   unset PADDOCK_SERVERS PADDOCK_PROFILE
   export PADDOCK_AUTH=digest:deploy:example DB_PASSWORD=hunter2 PADDOCK_PLAN_KEY=example-key
-  export REVIEW_ID=digest:review:OFnvjNh7yR0bWiQw7idxiC1RRiI= PADDOCK_PROFILES=$work/profiles
+  export REVIEW_ID=digest:review:OFnvjNh7yR0bWiQw7idxiC1RRiI= PADDOCK_PROFILES=$work/profiles XDG_STATE_HOME=$work
   trap '"$shell" -s "$servers" rm -r -f "$top"; rm -r "$work"' EXIT
   cd "$work"
   # Here both profiles lead to one chroot. Yours have their own servers, and a cluster-id.

@@ -1,6 +1,6 @@
 db:
   host: ${DB_HOST:-localhost}
-  password: {$secret: "env:SECRET"}
+  password: {$secret: "env:SECRET", $acl: "world:anyone:cdrwa"}
 logo: {$base64: "AP8Q"}
 none: null
 empty: ""

@@ -21,6 +21,8 @@ class CopyTest {
     private static final String QUEUE = "create /q;" + " create -s /q/n-;".repeat(5)
             + " delete /q/n-0000000000; delete /q/n-0000000001; delete /q/n-0000000004";
     private static final String YES = " --yes --no-backup";
+    private static final String OPEN_SECRET =
+            "db: {password: {$data: hunter2, $sensitive: true, $acl: 'world:anyone:cdrwa'}}";
     private static final String SECRET = "db: {%s: 'auth::cdrwa', password: {$secret: 'env:SECRET'}}";
 
     private String servers = "";
@@ -41,7 +43,7 @@ class CopyTest {
 
     @Test
     void aPlanShowsTheNumberOfAnExistingQueueUntilItIsReached() throws IOException {
-        String file = source("q: {$sequence: 730}");
+        String file = source("q: {$sequence: 730}") + " --root /";
 
         assertThat(stranger(2, QUEUE + "; plan " + file)).contains("~ /q sequence 5 -> 730");
         assertThat(stranger(0, "apply " + file + YES + "; plan " + file + "; create -s /q/n-"))
@@ -109,7 +111,8 @@ class CopyTest {
 
         assertThat(ann(
                         0,
-                        "apply " + source("a: {$acl: 'auth::rwa', $data: fresh, b: 1}") + YES + "; get /a; getAcl /a"))
+                        "apply " + source("a: {$acl: 'auth::rwa', $data: fresh, b: 1}") + YES
+                                + " --root /; get /a; getAcl /a"))
                 .contains("fresh", ": rwa")
                 .doesNotContain(": c");
     }
@@ -142,6 +145,16 @@ class CopyTest {
     }
 
     @Test
+    void aCopyPutsNoProtectedDataIntoAZnodeThatEverybodyReads() {
+        ann(0, "create /closed hunter2 auth::cdrwa; create /target old auth::cdrwa,world:anyone:r");
+
+        assertThat(ann(1, "cp -f /closed /target")).contains("--open");
+
+        assertThat(stranger(0, "get /target")).isEqualTo("old\n");
+        ann(0, "cp -f --open /closed /target");
+    }
+
+    @Test
     void aDryRunOfARollbackNoticesNewChildren() throws IOException {
         Path backup = directory.resolve("backup.json");
         stranger(0, "apply " + source("a: 1") + " --yes --backup " + backup + "; create /a/later");
@@ -151,8 +164,10 @@ class CopyTest {
     }
 
     @Test
-    void anOpenSecretCausesAWarningOrOnRequestAnError() throws IOException {
-        String file = source(SECRET.formatted("$acl"));
+    void aSecretThatIsOpenOnPurposeCausesAWarningOrOnRequestAnError() throws IOException {
+        assertThat(ann(2, "apply " + source(SECRET.formatted("$acl")) + YES))
+                .contains("everybody could read the secret /db/password");
+        String file = source(OPEN_SECRET);
         String warning = "the secret /db/password is readable without a login";
 
         assertThat(ann(1, "apply " + file + " --strict-secrets" + YES)).contains(warning);
@@ -162,9 +177,9 @@ class CopyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"$acl", "$subtreeAcl"})
-    void aSubtreeAclProtectsTheSecretAndTheRecord(String earlier) throws IOException {
-        ann(0, "apply " + source(SECRET.formatted(earlier)) + YES);
+    @ValueSource(booleans = {true, false})
+    void aSubtreeAclProtectsTheSecretAndTheRecord(boolean wasOpen) throws IOException {
+        ann(0, "apply " + source(wasOpen ? OPEN_SECRET : SECRET.formatted("$subtreeAcl")) + YES);
 
         ann(0, "apply " + source(SECRET.formatted("$subtreeAcl")) + " --strict-secrets" + YES);
 
@@ -178,6 +193,7 @@ class CopyTest {
         Path file = directory.resolve("export.json");
         ann(0, "apply " + source(SECRET.formatted("$subtreeAcl")) + YES);
 
+        assertThat(ann(1, "export /db")).contains("--with-secrets").doesNotContain("hunter2");
         assertThat(ann(1, "export --open /db")).contains("--with-secrets").doesNotContain("hunter2");
         assertThat(ann(2, "export --open --with-secrets /db " + file + "; plan " + file + " --root /to"))
                 .contains("the export contains the secret /db/password", "the secret /to/password is readable")
@@ -197,7 +213,7 @@ class CopyTest {
                 .contains("[b]");
         assertThat(stranger(0, "rollback " + backup + YES + "; ls /configs")).contains("[a]");
         assertThat(stranger(1, "plan " + source("c: 1") + " --root /configs --source other" + record))
-                .contains("owned by the source 'c.yaml'");
+                .contains("owned by the source '" + directory.resolve("c.yaml"));
         assertThat(stranger(1, "plan " + source("c: 1") + " --root /other" + record))
                 .contains("is the record of /configs");
     }
@@ -225,12 +241,13 @@ class CopyTest {
     }
 
     @Test
-    void aRecordThatTheOwnerAboveCannotSeeCausesAWarning() throws IOException {
+    void aRecordThatTheOwnerAboveCannotSeeNeedsAdopt() throws IOException {
         String file = source("a: 1");
         stranger(0, "apply " + file + " --root /solr" + YES);
         String plan = "plan " + file + " --root /solr/configs --record ";
 
-        assertThat(stranger(2, plan + "/record")).contains("keep the record below /solr");
+        assertThat(stranger(1, plan + "/record")).contains("keep the record below /solr");
+        assertThat(stranger(2, plan + "/record --adopt")).contains("would prune /solr/configs");
         assertThat(stranger(2, plan + "/solr/record")).doesNotContain("Warning");
     }
 
@@ -286,13 +303,15 @@ class CopyTest {
         stranger(0, "create " + path + "; setquota " + limit + " " + path);
         try {
             servers = chrooted;
-            assertThat(stranger(0, "apply " + source(fitting) + YES)).doesNotContain("quota");
+            assertThat(stranger(0, "apply " + source(fitting) + " --root /" + YES))
+                    .doesNotContain("quota");
 
             if (isPaddock(server) && exceeding.contains("$sequence")) {
                 // Only ZooKeeper needs room for a child that uses up the numbers.
-                assertThat(stranger(0, "apply " + source(exceeding) + YES)).doesNotContain("quota");
+                assertThat(stranger(0, "apply " + source(exceeding) + " --root /" + YES))
+                        .doesNotContain("quota");
             } else {
-                assertThat(stranger(isPaddock(server) ? 1 : 2, "plan " + source(exceeding)))
+                assertThat(stranger(isPaddock(server) ? 1 : 2, "plan " + source(exceeding) + " --root /"))
                         .contains("the hard quota of " + path);
             }
         } finally {

@@ -91,7 +91,7 @@ final class DeclaredSlips {
         List<NavigableMap<String, String>> before = trees();
 
         ShellUnderTest shell = new ShellUnderTest(environment);
-        shell.run(words.toArray(String[]::new));
+        int status = shell.run(words.toArray(String[]::new)).code();
 
         String story = "seed " + seed + ": " + environment + " " + words + "\n"
                 + shell.transcript().text();
@@ -99,6 +99,9 @@ final class DeclaredSlips {
                 .as(story)
                 .doesNotContain(SECRET, DigestAuthenticationProvider.generateDigest(LOGIN));
         List<NavigableMap<String, String>> after = trees();
+        if (status != 0) {
+            assertThat(after).as(story).isEqualTo(before);
+        }
         applied += after.equals(before) ? 0 : 1;
         String root = target.root();
         for (int i = 0; i < ensembles.size(); i++) {
@@ -142,6 +145,7 @@ final class DeclaredSlips {
         words.addAll(isPlan ? List.of("--show-values", "--out", typed(file)) : List.of("-y", "--backup", typed(file)));
         words.addAll(random.nextBoolean() ? List.of("--prune") : List.of());
         words.addAll(random.nextInt(5) == 0 ? List.of("--adopt") : List.of());
+        words.addAll(random.nextInt(3) == 0 ? List.of("--new-overlays") : List.of());
         words.addAll(
                 random.nextInt(6) == 0
                         ? List.of("--root", pick(List.of("/shop", "/kafka", "/", "/canary")))

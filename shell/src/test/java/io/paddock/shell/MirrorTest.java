@@ -60,10 +60,12 @@ class MirrorTest {
     }
 
     @Test
-    void aMirrorPrintsProtectedDataAndHashesOnlyForADryRun() {
+    void aMirrorPrintsProtectedDataAndHashesOnlyOnRequest() {
         Map<String, String> ann = Map.of("PADDOCK_SERVERS", servers, "PADDOCK_AUTH", "digest:ann:password");
         ShellUnderTest dry = new ShellUnderTest(ann);
-        dry.run("-c", "create -p /to/key before; create /from/key hunter2 auth::cdrwa; mirror /from /to --dry-run");
+        dry.run(
+                "-c",
+                "create -p /to/key before; create /from/key hunter2 auth::cdrwa; mirror /from /to --dry-run --show-protected");
         ShellUnderTest real = new ShellUnderTest(ann);
 
         ExitStatus status = real.run("mirror", "/from", "/to", "--yes", "--no-backup");

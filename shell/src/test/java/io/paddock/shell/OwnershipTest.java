@@ -3,7 +3,6 @@ package io.paddock.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +46,7 @@ class OwnershipTest {
         "cp -r -f /app /other, true"
     })
     void aCopiedRecordOwnsNothingThatWasAtItsTarget(String copy, boolean isEarlier) throws IOException {
-        String apply = "apply " + file("base.yaml", "a: 1") + YES + " --root ";
+        String apply = "apply " + file("base.yaml", "a: 1") + YES + " --source base.yaml --root ";
         run(0, apply + "/app; create -p /other/theirs");
         if (isEarlier) {
             run(0, "set /app/.provisioned '" + EARLIER_RECORD + "'");
@@ -102,59 +101,42 @@ class OwnershipTest {
         assertThat(run(1, apply + " --prune")).contains("such as /app/b");
     }
 
-    /** A path with {@code //} has the top of a git checkout there, which tracks the file. */
     @ParameterizedTest
-    @CsvSource({
-        "prod, staging, 1",
-        "prod1, staging1, 1",
-        "job1/prod, job2/staging, 1",
-        "job1/prod, job2/production, 0",
-        "repo//prod, repo//staging, 1",
-        "one//dc1, two//dc2, 1",
-        "one//prod/conf, one//staging/conf, 1",
-        "one//prod, two//prod, 0",
-        "one//, two//, 0",
-        "one//prod, archive/prod, 0",
-        "one//, archive, 0",
-        "ci/prod, laptop/prod, 0",
-        "build-41, build-42, 0",
-        "shop-3fa9c1d, shop-e07b2aa, 0",
-        "tmp.XkfQzAbcde, tmp.hTwnPqrsUv, 0",
-        "one/shop, two/workspace, 0"
-    })
-    void sourcesWithOneNameAreDistinguishedFromCheckoutsOfOneSource(String first, String second, int status)
-            throws IOException {
-        run(0, "apply " + checkedOut(first, "a: 1") + YES + " --root /app");
+    @CsvSource({"prod, staging", "eu-west-1, eu-west-2", "build-41, build-42", "ann's; one/shop, two/shop"})
+    void aFileAtAnotherPathIsAnotherSourceUntilThePrintedOptionNamesIt(String first, String second) throws IOException {
+        run(0, "apply \"" + file(first + "/config.yaml", "a: 1") + "\"" + YES + " --root /app");
+        String apply = "apply " + file(second + "/config.yaml", "b: 2") + YES + " --root /app --prune";
 
-        String printed = run(status, "apply " + checkedOut(second, "b: 2") + YES + " --root /app --prune");
+        String option = run(1, apply).replaceFirst("(?s).*, add (--source .*); otherwise.*", " $1");
 
-        assertThat(printed).contains(status == 0 ? "- /app/a" : "/config.yaml', not by '");
+        assertThat(run(0, apply + option)).contains("- /app/a");
     }
 
     @Test
-    void repositoriesDifferByTheirNameAndNotByTheirAddress() throws IOException {
-        List<String> urls =
-                List.of("git@example.org:a/shop.git", "https://ci:token@example.org/b/shop", "ssh://h/blog");
-        for (int i = 0; i < urls.size(); i++) {
-            file(i + "/.git/config", "[core]\n\tbare = false\n[remote \"origin\"]\n\turl = " + urls.get(i) + "\n");
-
-            run(i / 2, "apply " + checkedOut(i + "//", "a: " + i) + YES + " --root /app");
-        }
-        assertThat(run(0, "get /app/.provisioned")).doesNotContain("token");
-    }
-
-    @Test
-    void anEarlierRecordLearnsWhereItsSourceIsAndARollbackReturnsItToItsOwner() throws IOException {
-        String prod = "apply " + file("prod/base.yaml", "a: 1") + " --root /app --prune";
+    void thePrintedOptionClaimsAnEarlierRecordAndARollbackReturnsItToItsOwner() throws IOException {
+        String prod = "apply " + file("prod/base.yaml", "a: 1\nb: 1") + " --root /app --prune";
         String staging = "apply " + file("staging/base.yaml", "a: 2") + " --root /app --yes --backup ";
         Path backup = directory.resolve("backup.json");
         run(0, "create /app; create /app/a 1; create /app/.provisioned '" + EARLIER_RECORD + "'");
 
-        assertThat(run(0, prod + YES)).isEqualTo("Nothing to do\n");
+        assertThat(run(1, prod + YES)).contains("add --source base.yaml;");
         run(1, staging + backup);
         run(0, staging + backup + " --adopt; rollback " + backup + YES + "; create /app/stray");
 
-        assertThat(run(0, prod + YES)).contains("- /app/stray");
+        assertThat(run(0, prod + " --source base.yaml" + YES)).contains("- /app/stray");
+    }
+
+    /** The origins are those of releases 0.6.0 and 0.7.0. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", ",\"layers\":\"--overlay prod.yaml\""})
+    void anEarlierRecordKeepsItsNamedOwnerAndItsOverlays(String layers) throws IOException {
+        String origin = ",\"origin\":{\"directory\":\"eu\",\"repository\":\"shop\",\"tracked\":true,"
+                + "\"overlays\":[\"prod.yaml\"]" + layers + "}}";
+        run(0, "create -p /app/old; create /app/.provisioned '" + EARLIER_RECORD.replace("}", origin) + "'");
+        String apply = "apply " + file("any.yaml", "a: 1") + " --root /app --source base.yaml --prune" + YES;
+
+        assertThat(run(1, apply)).contains("--new-overlays");
+        assertThat(run(0, apply + " --overlay " + file("prod.yaml", "a: 2"))).contains("- /app/old");
     }
 
     @Test
@@ -178,7 +160,7 @@ class OwnershipTest {
         assertThat(run(0, "get /apps/db; ls /app")).contains("theirs", "locks");
     }
 
-    /** Draws new names, places, repositories and formats for one source, and exports that replace it. */
+    /** Draws new names, places and formats for one source, and exports that replace it. */
     @Test
     void noLegitimateWorkWithADeclaredSourceIsRefused() throws IOException {
         long seed = Long.getLong("paddock.seed", 1);
@@ -191,10 +173,6 @@ class OwnershipTest {
             String top = "seed-" + seed + "-checkout-" + step + "/";
             String path = places.get(random.nextInt(places.size())) + "/c" + random.nextInt(2);
             String format = formats.get(random.nextInt(formats.size()));
-            if (random.nextBoolean()) {
-                file(top + ".git/index", "DIRC" + path + format + "\0");
-                file(top + ".git/config", "[remote \"origin\"]\n\turl = git@example.org:fork" + random.nextInt(2));
-            }
             if (step == 0 || random.nextInt(4) == 0) {
                 String export = Path.of(file(top + path + ".txt", "")).getParent() + "/export"
                         + (format.equals(".env") ? "/" : format);
@@ -233,7 +211,7 @@ class OwnershipTest {
             create -p /app/a 2                            |                       | /app/a
             create /app theirs                            |                       | would change, /app;
             create -p /app/theirs                         | --protect /app/theirs | /app/theirs
-            put -p /app/.provisioned '{"source":"x"}'     |                       | --rename-from 'x'
+            put -p /app/.provisioned '{"source":"x"}'     |                       | --rename-from x,
             """)
     void aDeclaredSourceNeedsAdoptOnceForOtherZnodesOrAnotherOwner(String before, String options, String message)
             throws IOException {
@@ -250,10 +228,13 @@ class OwnershipTest {
 
     @Test
     void aRenamingAdoptsNothingAndChangesNoZnode() throws IOException {
-        run(0, "create -p /app/state/offset 7; apply " + file("one/a.yaml", "a: 1") + " --root /app" + YES);
+        run(
+                0,
+                "create -p /app/state/offset 7; apply " + file("one/a.yaml", "a: 1") + " --root /app --source a.yaml"
+                        + YES);
         String apply = "apply " + file("two/b.yaml", "b: 1") + " --root /app --prune" + YES;
 
-        assertThat(run(1, apply)).contains("--rename-from 'a.yaml', which adopts nothing");
+        assertThat(run(1, apply)).contains("add --source a.yaml");
         run(1, apply + " --rename-from other.yaml");
         assertThat(run(0, apply + " --rename-from a.yaml; ls /app")).contains("[.provisioned, a, state]");
 
@@ -262,58 +243,21 @@ class OwnershipTest {
         assertThat(run(0, apply + " --protect /app/state")).contains("- /app/a");
     }
 
-    @Test
-    void aSourceThatMayHaveMovedInGitOnlyAddsUntilItsOwnerIsRenamed() throws IOException {
-        String options = " --root /app --prune";
-        run(0, "apply " + checkedOut("one//dc1", "a: 1") + options + YES);
-
-        assertThat(run(0, "plan " + checkedOut("two//dc2", "a: 1") + options))
-                .contains("Warning", "--rename-from 'dc1/config.yaml'", "$source: {name: \"dc2/config.yaml\"");
-        run(0, "apply " + checkedOut("two//dc2", "a: 1\nb: 1") + options + YES);
-        run(1, "apply " + checkedOut("two//dc2", "a: 2\nb: 1") + options + YES);
-        String pruning = "apply " + checkedOut("two//dc2", "b: 1") + options + YES;
-        assertThat(run(1, pruning)).contains("--rename-from 'dc1/config.yaml'");
-
-        assertThat(run(0, pruning + " --rename-from dc1/config.yaml; " + pruning))
-                .contains("- /app/a");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aPersonDecidesWhetherASourceHasMoved(boolean hasMoved) throws IOException {
-        run(0, "apply " + checkedOut("one//dc1", "a: 1") + " --root /app" + YES);
-        Transcript printed = new Transcript();
-        Shell shell = new Shell(Map.of(), InputStream.nullInputStream(), printed.data(), printed.remarks());
-        shell.asking(question -> hasMoved || !question.contains("moved"));
-
-        shell.run("-s", servers, "apply", checkedOut("two//dc2", "a: 2"), "--root", "/app", "--no-backup");
-
-        assertThat(run(0, "get /app/a; get /app/.provisioned"))
-                .startsWith(hasMoved ? "2" : "1")
-                .contains(hasMoved ? "dc2" : "dc1");
-    }
-
-    @Test
-    void aPlanThatGuessesPrintsADeclarationThatKeepsTheOwner() throws IOException {
-        run(0, "apply " + file("job1/eu-west-1/config.yaml", "a: 1") + " --root /app" + YES);
-
-        String printed = run(2, "plan " + file("job2/eu-west-2/config.yaml", "a: 2") + " --root /app");
-
-        String line = "$source: {name: \"config.yaml\", root: \"/app\"}";
-        assertThat(printed).contains("last applied from eu-west-1/config.yaml", line);
-        assertThat(run(0, "apply " + file("job2/eu-west-2/config.yaml", line + "\na: 2") + YES))
-                .doesNotContain("Warning");
-    }
-
     @ParameterizedTest
     @CsvSource({"staging.yaml, --source app", "staging/prod.yaml, --source app", "staging/prod.yaml, --prune"})
-    void aPlanStatesAChangedOverlay(String other, String options) throws IOException {
+    void aChangedOverlayNeedsOneConfirmationWhichASavedPlanCarries(String other, String options) throws IOException {
         String base = file("base.yaml", "a: 0") + " --root /app " + options + " --overlay ";
         run(0, "apply " + base + file("prod.yaml", "a: 1") + YES);
 
-        assertThat(run(2, "plan " + base + file(other, "a: 2")))
+        String changed = base + file(other, "a: 2");
+        Path plan = directory.resolve("next.plan");
+
+        assertThat(run(1, "plan " + changed)).contains("--new-overlays");
+        assertThat(run(2, "plan " + changed + " --new-overlays --out " + plan))
                 .containsSubsequence("with --overlay prod.yaml, and now with --overlay " + other, "~ /app/a");
-        assertThat(run(2, "plan " + base + file("prod.yaml", "a: 3"))).doesNotContain("Warning");
+        run(0, "apply " + plan + YES);
+
+        assertThat(run(0, "apply " + base + file(other, "a: 3") + YES)).doesNotContain("Warning");
     }
 
     @Test
@@ -321,11 +265,12 @@ class OwnershipTest {
         run(0, "apply " + file("prod.yaml", "$source: {name: app, root: /app}\na: 1") + YES);
         String staging = file("staging.yaml", "$base: prod.yaml\na: 2");
 
-        assertThat(run(2, "plan " + staging))
+        assertThat(run(2, "plan " + staging + " --new-overlays"))
                 .containsSubsequence("with no overlay, and now with staging.yaml over its $base", "~ /app/a");
         assertThat(run(2, "plan " + file("new.yaml", "$base: prod.yaml\n$source: {name: app}\na: 2")))
                 .doesNotContain("Warning");
-        run(0, "apply " + staging + YES);
+        run(1, "apply " + staging + YES);
+        run(0, "apply " + staging + " --new-overlays" + YES);
         assertThat(run(2, "plan " + file("staging.yaml", "$base: prod.yaml\na: 3")))
                 .doesNotContain("Warning");
     }
@@ -347,22 +292,23 @@ class OwnershipTest {
     }
 
     @Test
-    void theFirstApplyOfAnUndeclaredExportStatesWhatItWillNotOwn() {
-        Path export = directory.resolve("app.yaml");
+    void theFirstApplyOfAnUndeclaredSourceStatesWhatItWillNotOwn() throws IOException {
+        run(0, "create -p /app/a 1; create /app/theirs");
 
-        assertThat(run(
-                        0,
-                        "create -p /app/a 1; export /app " + export + "; apply " + export + " --root /app --prune"
-                                + YES))
+        assertThat(run(0, "apply " + file("app.yaml", "a: 1") + " --root /app" + YES))
                 .contains("will not own the znodes that exist already, such as /app/a");
     }
 
-    private String checkedOut(String path, String yaml) throws IOException {
-        String[] parts = (path + (path.endsWith("/") ? "" : "/") + "config.yaml").split("//", -1);
-        if (parts.length > 1) {
-            file(parts[0] + "/.git/index", "DIRC" + parts[1] + "\0");
-        }
-        return file(String.join("/", parts), yaml);
+    @Test
+    void aRollbackTakesBackWhatASourceOwnsByHavingAllZnodes() throws IOException {
+        Path backup = directory.resolve("backup.json");
+        String options = " --root /app --prune --yes ";
+        run(0, "create -p /app/a theirs; apply " + file("app.yaml", "a: 1") + options + "--backup " + backup);
+
+        run(0, "rollback " + backup + YES);
+
+        assertThat(run(1, "apply " + file("app.yaml", "b: 1") + options + "--no-backup"))
+                .contains("such as /app/a");
     }
 
     private String file(String name, String text) throws IOException {

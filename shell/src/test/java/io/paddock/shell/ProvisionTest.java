@@ -55,7 +55,7 @@ class ProvisionTest {
     }
 
     @Test
-    void anExportDuringWritesWarnsThatItIsInconsistent(ServerUnderTest.Server server) throws Exception {
+    void anExportDuringWritesFailsUnlessItMayBeInconsistent(ServerUnderTest.Server server) throws Exception {
         run("create", "/busy");
         String busy = servers.substring(servers.indexOf('/')) + "/busy";
         AtomicBoolean isOver = new AtomicBoolean();
@@ -68,17 +68,20 @@ class ProvisionTest {
         });
         writing.start();
         try {
-            // A quick export may fall between two writes.
-            for (int i = 0; i < 100 && !transcript.text().contains("Warning: "); i++) {
-                assertThat(run("export", "/", folder.resolve("busy.yaml").toString()))
-                        .isEqualTo(ExitStatus.DONE);
+            // Two quick reads may fall between two writes.
+            Path file = folder.resolve("busy.yaml");
+            for (int i = 0; i < 100 && run("export", "/", file.toString()).equals(ExitStatus.DONE); i++) {
+                Files.delete(file);
             }
+            assertThat(file).doesNotExist();
+            assertThat(run("export", "/", file.toString(), "--allow-inconsistent"))
+                    .isEqualTo(ExitStatus.DONE);
         } finally {
             isOver.set(true);
             writing.join();
             writer.close();
         }
-        assertThat(transcript.text()).contains("Warning: / changed during the export");
+        assertThat(transcript.text()).contains("/ kept changing during 5 reads", "nothing was written");
     }
 
     @Test
@@ -140,9 +143,10 @@ class ProvisionTest {
         String root = options.contains("/app") ? "/app" : "/";
         String kafka = options.contains("/app") ? "/app/kafka" : "/kafka";
         run("create", "-p", kafka + "/topics");
-        assertThat(applyText("kafka: {quota: 1}\na: 1", options)).isEqualTo(ExitStatus.DONE);
+        String text = options.isEmpty() ? "kafka: {}\na: 1" : "kafka: {quota: 1}\na: 1";
+        assertThat(applyText(text, options)).isEqualTo(ExitStatus.DONE);
 
-        assertThat(applyText("kafka: {quota: 1}\na: 1", options + " --prune")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(applyText(text, options + " --prune")).isEqualTo(ExitStatus.REFUSED);
         assertThat(applyText("a: 1", options + " --prune --dry-run")).isEqualTo(ExitStatus.REFUSED);
         assertThat(transcript.text()).contains("--prune would remove 1 znodes such as " + kafka + "/topics");
         assertThat(applyText("b: 1", options + " --prune --protect " + kafka)).isEqualTo(ExitStatus.DONE);
@@ -178,15 +182,17 @@ class ProvisionTest {
     }
 
     @Test
-    void aRecordOfAnEarlierReleaseAtTheTopOwnsNothingOlderThanItself() {
+    void aRecordOfAnEarlierReleaseAtTheTopOwnsOnlyWhatWasCreatedWithIt() {
         run("-c", "create /older; txn 'create /a; create /.provisioned'; create /newer; create -p /b/old");
         run("set", "/.provisioned", EARLIER_RECORD);
 
-        assertThat(applyText("b: 1", "--prune --protect /older")).isEqualTo(ExitStatus.REFUSED);
-        assertThat(applyText("b: 1", "--prune --protect /older --protect /newer"))
+        String options = "--source c.yaml --prune --protect /older";
+
+        assertThat(applyText("b: 1", options + " --protect /newer")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(applyText("c: 1", options + " --protect /newer --protect /b"))
                 .isEqualTo(ExitStatus.DONE);
-        assertThat(applyText("b: 1", "--prune --root /")).isEqualTo(ExitStatus.REFUSED);
-        assertThat(applyText("b: 1", "--prune --root / --protect /older")).isEqualTo(ExitStatus.DONE);
+        assertThat(applyText("b: 1", options + " --root /")).isEqualTo(ExitStatus.REFUSED);
+        assertThat(applyText("b: 1", options + " --root / --adopt")).isEqualTo(ExitStatus.DONE);
 
         run("-c", "ls /; ls /b");
         assertThat(data()).endsWith("[.provisioned, b, older]", "[]");
@@ -197,7 +203,7 @@ class ProvisionTest {
         run("create", "-p", "/app/old");
         run("create", "/app/.provisioned", EARLIER_RECORD);
 
-        assertThat(applyText("a: 1", "--root /app --prune")).isEqualTo(ExitStatus.DONE);
+        assertThat(applyText("a: 1", "--root /app --prune --source c.yaml")).isEqualTo(ExitStatus.DONE);
 
         assertThat(run("stat", "/app/old")).isEqualTo(ExitStatus.REFUSED);
     }
@@ -404,7 +410,7 @@ class ProvisionTest {
               host: ${DB_HOST}
               port: ${DB_PORT:-5432}
               literal: $${x}
-              password: {$secret: "@password"}
+              password: {$secret: "@password", $acl: "world:anyone:r"}
             old: {$delete: true}
             """);
 
@@ -432,8 +438,9 @@ class ProvisionTest {
     @Test
     void aSecretIsNotPrintedWhenItIsReplacedRemovedOrMirrored() throws IOException {
         file("password", "hunter2\n");
-        Path source =
-                file("c.yaml", "db: {password: {$secret: '@password'}, token: {$secret: '@password'}, user: app}\n");
+        Path source = file(
+                "c.yaml",
+                "db: {password: {$secret: '@password', $acl: 'world:anyone:cdrwa'}, token: {$secret: '@password', $acl: 'world:anyone:cdrwa'}, user: app}\n");
         assertThat(apply(source, "--root", "/app")).isEqualTo(ExitStatus.DONE);
         Path next = file("c.yaml", "db: {password: public, user: app}\n");
 
@@ -463,11 +470,15 @@ class ProvisionTest {
         apply(file("deep.yaml", "x: 1\n"), "--root", "/app/deep");
 
         assertThat(apply(file("two.yaml", "a: 2\n"), "--root", "/app")).isEqualTo(ExitStatus.REFUSED);
-        assertThat(transcript.text()).contains("/app is owned by the source 'one.yaml', not by 'two.yaml'");
+        assertThat(transcript.text())
+                .contains("/app is owned by the source '" + folder.resolve("one.yaml") + "', not by '"
+                        + folder.resolve("two.yaml") + "'");
         assertThat(apply(file("one.yaml", "deep: {x: 2}\n"), "--root", "/app")).isEqualTo(ExitStatus.REFUSED);
         assertThat(transcript.text()).contains("/app/deep/x is inside /app/deep, which another source owns");
         assertThat(apply(file("two.yaml", "x: 1\n"), "--root", "/app/a")).isEqualTo(ExitStatus.REFUSED);
-        assertThat(transcript.text()).contains("/app/a is owned by the source 'one.yaml', not by 'two.yaml'");
+        assertThat(transcript.text())
+                .contains("/app/a is owned by the source '" + folder.resolve("one.yaml") + "', not by '"
+                        + folder.resolve("two.yaml") + "'");
         assertThat(apply(file("two.yaml", "a: 2\n"), "--root", "/app", "--adopt"))
                 .isEqualTo(ExitStatus.DONE);
         assertThat(apply(file("one.yaml", "a: 3\n"), "--root", "/app")).isEqualTo(ExitStatus.REFUSED);
@@ -477,7 +488,7 @@ class ProvisionTest {
     void anApplyThatChangesNothingStillNotesTheOwnerAndTheSecrets() throws IOException {
         apply(file("one.yaml", "password: hunter2\n"), "--root", "/app");
         file("password", "hunter2\n");
-        String secret = "password: {$secret: '@password'}\n";
+        String secret = "password: {$secret: '@password', $acl: 'world:anyone:cdrwa'}\n";
         transcript = new Transcript();
 
         assertThat(apply(file("one.yaml", secret), "--root", "/app")).isEqualTo(ExitStatus.DONE);
@@ -487,8 +498,8 @@ class ProvisionTest {
                 .isEqualTo(ExitStatus.DONE);
 
         assertThat(transcript.text())
-                .containsOnlyOnce("Recorded that 'one.yaml' owns /app")
-                .containsOnlyOnce("Recorded that 'two.yaml' owns /app")
+                .containsOnlyOnce("Recorded that '" + folder.resolve("one.yaml") + "' owns /app")
+                .containsOnlyOnce("Recorded that '" + folder.resolve("two.yaml") + "' owns /app")
                 .contains("- /app/password (secret)")
                 .doesNotContain("hunter2");
     }
@@ -557,7 +568,7 @@ class ProvisionTest {
 
     @Test
     void anAclWithHiddenHashesIsComparedButNeverCopied() throws IOException {
-        String acl = "digest:bob:nobodyknows=:cdrwa,world:anyone:r";
+        String acl = "digest:bob:OFnvjNh7yR0bWiQw7idxiC1RRiI=:cdrwa,world:anyone:r";
         run("-c", "create /app; create /app/bobs x " + acl);
 
         assertThat(run(
@@ -581,7 +592,7 @@ class ProvisionTest {
 
     @Test
     void aMarkerRecordsSourceRevisionTimeAndUser() throws IOException {
-        apply(file("c.yaml", "a: 1\n"), "--root", "/app", "--revision", "abc123");
+        apply(file("c.yaml", "a: 1\n"), "--root", "/app", "--revision", "abc123", "--source", "c.yaml");
 
         transcript = new Transcript();
         run("get", "/app/.provisioned");
@@ -628,8 +639,8 @@ class ProvisionTest {
         assertThat(apply(file("c.yaml", "a: {b: {c: x, $acl: 'digest:ann:nobodyknows:r'}}\n")))
                 .isEqualTo(ExitStatus.NOT_AUTHORISED);
         assertThat(transcript.text()).contains("No permission to create /a/b/c: the ACL of /a/b does not allow it");
-        run("create", "/mine", "x", "digest:ann:nobodyknows:cdrwa,world:anyone:r");
-        assertThat(apply(file("c.yaml", "a: 1\nmine: y\n"))).isEqualTo(ExitStatus.NOT_AUTHORISED);
+        run("create", "/mine", "x", "digest:ann:OFnvjNh7yR0bWiQw7idxiC1RRiI=:cdrwa,world:anyone:r");
+        assertThat(apply(file("c.yaml", "a: 1\nmine: y\n"), "--root", "/")).isEqualTo(ExitStatus.NOT_AUTHORISED);
         assertThat(run("stat", "/a")).isEqualTo(ExitStatus.REFUSED);
     }
 

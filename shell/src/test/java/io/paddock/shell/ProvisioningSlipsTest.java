@@ -76,7 +76,7 @@ class ProvisioningSlipsTest {
             }
             for (String owner : List.of("prod", "staging")) {
                 List<String> words = List.of("apply", source(owner), "--root", ROOTS.get(owner), "-y", "--no-backup");
-                assertThat(run(words, SECRET)).contains("Applied");
+                assertThat(run(words, SECRET).printed()).contains("Applied");
             }
             for (int i = 0; i < COMMANDS; i++) {
                 check(client, draw(i));
@@ -85,6 +85,18 @@ class ProvisioningSlipsTest {
             client.close();
         }
         assertThat(applied).as("commands that wrote").isGreaterThan(COMMANDS / 20);
+    }
+
+    @Test
+    void aSlipInARoutineFailsAndChangesNothing(ServerUnderTest.Server server) throws Exception {
+        servers = server.addressOfEmptyTree();
+        ZooKeeper client = server.client(servers);
+        try {
+            client.addAuthInfo("digest", RoutineSlips.LOGIN.getBytes(StandardCharsets.UTF_8));
+            new RoutineSlips(SEED, directory, servers, client).run(3);
+        } finally {
+            client.close();
+        }
     }
 
     @Test
@@ -115,10 +127,14 @@ class ProvisioningSlipsTest {
     private void check(ZooKeeper client, Command command) throws Exception {
         NavigableMap<String, String> before = PlainTree.read(client);
 
-        String printed = run(command.words(), random.nextInt(6) == 0 ? "" : SECRET + random.nextInt(2));
+        Result result = run(command.words(), random.nextInt(6) == 0 ? "" : SECRET + random.nextInt(2));
 
         NavigableMap<String, String> after = PlainTree.read(client);
+        String printed = result.printed();
         String story = "seed " + SEED + ": " + command.words() + "\n" + printed;
+        if (result.status() != 0) {
+            assertThat(after).as(story).isEqualTo(before);
+        }
         applied += after.equals(before) ? 0 : 1;
         assertThat(printed).as(story).doesNotContain(SECRET, DigestAuthenticationProvider.generateDigest(LOGIN));
         Set<String> paths = new TreeSet<>(before.keySet());
@@ -226,10 +242,12 @@ class ProvisioningSlipsTest {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    private String run(List<String> words, String password) {
+    private record Result(int status, String printed) {}
+
+    private Result run(List<String> words, String password) {
         ShellUnderTest shell = new ShellUnderTest(
                 Map.of("PADDOCK_SERVERS", servers, "PADDOCK_AUTH", "digest:" + LOGIN, "PW", password));
-        shell.run(words.toArray(String[]::new));
-        return shell.transcript().text();
+        int status = shell.run(words.toArray(String[]::new)).code();
+        return new Result(status, shell.transcript().text());
     }
 }

@@ -43,7 +43,7 @@ class RefusedCommandTest {
     @Test
     void aPruneWithoutARootDeletesOnlyTheSourcesOwnZnodes() {
         ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", server));
-        String apply = "apply - --yes --no-backup";
+        String apply = "apply - --source piped --yes --no-backup";
         shell.run("--connect-timeout", "60000", "create", "/kafka");
         assertThat(shell.runWithInput("{a: {b: 1}, c: 1}", "-c", apply)).isEqualTo(ExitStatus.DONE);
 

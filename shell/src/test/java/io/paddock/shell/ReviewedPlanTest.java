@@ -50,14 +50,14 @@ class ReviewedPlanTest {
 
     @Test
     void aSavedPlanIsAppliedOnceAndWithoutItsSource() throws IOException {
-        run(0, "apply " + source("a: 1\nold: 1\nq: 1") + " --root /app --revision usual --revision own" + YES);
+        run(0, "apply " + source("a: 1\nold: 1\nq: 1") + " --root /app --revision own" + YES);
         String yaml = """
             a: {$data: 2, $acl: 'world:anyone:rwa'}
             q: {$sequence: 7}
             n: null
             e: ''
             b: {$base64: AP8}
-            s: {$secret: 'env:PW'}
+            s: {$secret: 'env:PW', $acl: 'world:anyone:cdrwa'}
             c: {$container: true}
             """;
         run(2, "plan " + source(yaml) + " --root /app --prune --revision abc --out " + plan);
@@ -151,9 +151,9 @@ class ReviewedPlanTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "{$secret: 'env:PW'}",
+                "{$secret: 'env:PW', $acl: 'world:anyone:cdrwa'}",
                 "'${PW}'",
-                "{$data: 'app:${PW}', $sensitive: true}",
+                "{$data: 'app:${PW}', $sensitive: true, $acl: 'world:anyone:cdrwa'}",
                 "{$data: 'app:${PW}', $acl: 'auth::cdrwa'}"
             })
     void anEmptyVariableErasesNoPassword(String value) throws IOException {
@@ -169,7 +169,7 @@ class ReviewedPlanTest {
 
     @Test
     void anEmptySecretIsAnErrorOnlyIfItIsWritten() throws IOException {
-        String base = source("password: {$secret: 'env:PW'}");
+        String base = source("password: {$secret: 'env:PW', $acl: 'world:anyone:cdrwa'}");
         Path overlay = Files.writeString(directory.resolve("test.yaml"), "password: plain");
         run(2, "plan " + base + " --root /new --out " + plan);
         run(0, "create /unused; create /unused/password ''");
@@ -184,14 +184,17 @@ class ReviewedPlanTest {
 
     @Test
     void repeatedPlansRevealNoMoreOfASecretAndNothingOfAStoredOne() throws IOException {
-        String app = source("password: {$secret: 'env:PW'}") + " --root /app";
+        String app = source("password: {$secret: 'env:PW', $acl: 'world:anyone:cdrwa'}") + " --root /app";
         run(2, "plan " + app + " --out " + plan);
         String first = Files.readString(Path.of(plan));
         run(2, "plan " + app + " --out " + plan);
         assertThat(Files.readString(Path.of(plan))).isEqualTo(first);
         run(0, "apply " + plan + YES);
 
-        run(2, "plan " + source("password: {$secret: 'env:PW'}\na: 1") + " --root /app --out " + plan);
+        run(
+                2,
+                "plan " + source("password: {$secret: 'env:PW', $acl: 'world:anyone:cdrwa'}\na: 1")
+                        + " --root /app --out " + plan);
 
         assertThat(Files.readString(Path.of(plan))).contains("\"check\":{\"salt\":\"\",\"value\":\"\"");
         environment.put("PW", "other");
@@ -212,7 +215,8 @@ class ReviewedPlanTest {
         assertThat(run(2, "plan " + next + " --root /app")).contains(changed).doesNotContain("line 1");
         assertThat(run(2, "diff /app @" + next)).contains(changed);
         assertThat(run(2, "plan " + next + " --root /app --markdown"))
-                .startsWith("### Plan of `c.yaml` for `/app`\n\n0 to create, 1 to change, 0 to delete\n\n````diff\n")
+                .startsWith(
+                        "### Plan of `" + next + "` for `/app`\n\n0 to create, 1 to change, 0 to delete\n\n````diff\n")
                 .endsWith("-     old\n+     ```new\n````\n");
     }
 
@@ -493,7 +497,7 @@ class ReviewedPlanTest {
         assertThat(run(2, "apply " + source("$source: {name: app, root: /app}") + " --prune" + YES))
                 .contains("--prune removes nothing");
         assertThat(run(2, "apply " + source("$source: {root: /app, servers: 'h:1'}\na: 1") + YES))
-                .contains("only name, root and profile");
+                .contains("only name, root, profile and record");
         assertThat(run(2, "apply " + source("$source: {name: app}\na: 1") + YES))
                 .contains("declares no root");
         environment.put("NAME", "");

@@ -1,6 +1,7 @@
 package io.paddock.shell.command;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.Apply;
@@ -61,7 +62,13 @@ final class ApplyProgress implements Apply.Progress {
     static void run(Invocation call, Apply apply, int shownSteps, Path backup)
             throws KeeperException, InterruptedException {
         try (RandomAccessFile file = new RandomAccessFile(backup.toFile(), "rwd")) {
-            new ApplyProgress(call, apply, shownSteps, file, "To undo them, run: rollback " + backup).run();
+            new ApplyProgress(
+                            call,
+                            apply,
+                            shownSteps,
+                            file,
+                            "To undo them, run: rollback " + CommandLineText.quoted(backup.toString()))
+                    .run();
         } catch (IOException e) {
             throw unwritable(backup, e);
         } catch (UncheckedIOException e) {

@@ -1,23 +1,23 @@
 package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ExitStatus;
+import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.Apply;
 import io.paddock.shell.provision.Permissions;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.RollbackFile;
+import io.paddock.shell.provision.RuleProtection;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.session.EnsembleIdentity;
 import io.paddock.shell.tree.Batches;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -27,9 +27,6 @@ import org.apache.zookeeper.ZooKeeper;
  * commands.
  */
 public final class PlanWriter {
-    private static final DateTimeFormatter STAMP =
-            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
-
     private final Invocation call;
     private boolean isBackupWanted;
 
@@ -44,14 +41,20 @@ public final class PlanWriter {
 
     /** Adds the options that this class supports. */
     public static Syntax options(Syntax syntax) {
-        return syntax.flag("do not ask for confirmation", "--yes", "-y")
+        return PlanDisplay.options(kindOption(syntax))
+                .flag("do not ask for confirmation", "--yes", "-y")
                 .status(ExitStatus.DIFFERENT, "an invalid command line, or with --dry-run a plan that has changes")
-                .value("file", "where to back up replaced data (default: paddock-backup-TIME.json)", "--backup")
+                .value("file", "the rollback file (default: in ~/.local/state/paddock/rollback)", "--backup")
                 .flag("keep no rollback file", "--no-backup")
                 .value(
                         "bytes",
                         "the maximum size of a transaction (default: " + Batches.BYTES_MAX + ")",
                         "--batch-bytes");
+    }
+
+    /** Adds the option that accepts a server without containers or TTLs. */
+    public static Syntax kindOption(Syntax syntax) {
+        return syntax.flag("create persistent znodes if the server lacks containers or TTLs", "--allow-persistent");
     }
 
     /** Checks that a plan can be executed, and prints its warnings. Changes nothing. */
@@ -98,7 +101,7 @@ public final class PlanWriter {
                         call.intValue("--batch-bytes", Batches.BYTES_MAX)));
     }
 
-    private Apply checked(Plan plan, Apply apply) {
+    private Apply checked(Plan plan, Apply apply) throws KeeperException, InterruptedException {
         if (isBackupWanted) {
             RollbackFile.check(plan).forEach(note -> call.output().remark("Note: " + note));
         }
@@ -106,11 +109,19 @@ public final class PlanWriter {
         return apply;
     }
 
-    /** Prints what a plan cannot keep or protect. Fails for an open secret if the user has asked for that. */
-    public void warn(Plan plan, Apply apply) {
+    /** Prints what a plan cannot keep or protect. Fails for what the user has not accepted. */
+    public void warn(Plan plan, Apply apply) throws KeeperException, InterruptedException {
+        if (!apply.lostKinds().isEmpty() && !call.has("--allow-persistent")) {
+            throw ShellFailure.refused(
+                    apply.lostKinds().get(0) + "; nothing was changed. Add --allow-persistent to accept that");
+        }
         Set<String> warnings = new LinkedHashSet<>(plan.warnings());
+        warnings.addAll(apply.lostKinds());
         warnings.addAll(apply.warnings());
-        List<String> open = plan.openSecrets();
+        List<String> open = new ArrayList<>(plan.openSecrets());
+        if (!open.isEmpty()) {
+            open.removeIf(RuleProtection.of(apply.zooKeeper(), plan.root())::surelyCovers);
+        }
         open.forEach(path -> warnings.add(
                 "the secret " + path + " is readable without a login; protect it with $acl or $subtreeAcl"));
         warnings.stream()
@@ -197,10 +208,19 @@ public final class PlanWriter {
         if (call.value("--backup").filter(String::isEmpty).isPresent()) {
             throw call.usage("--backup is empty; name the rollback file");
         }
-        Path file = Path.of(
-                call.value("--backup").orElseGet(() -> "paddock-backup-" + STAMP.format(Instant.now()) + ".json"));
+        Instant now = Instant.now();
+        Path file = call.value("--backup")
+                .map(Path::of)
+                .orElseGet(() -> new RollbackDirectory(call.host().environment()).newFile(now));
         RollbackFile.write(file, target, scope, plan, apply);
         call.output().remark("The replaced data is saved in " + file);
+        if (!call.has("--backup")) {
+            try {
+                new RollbackDirectory(call.host().environment()).deleteOld(now);
+            } catch (IOException e) {
+                call.output().remark("Warning: cannot delete old rollback files: " + FileFailures.reason(e));
+            }
+        }
         return file;
     }
 }

@@ -10,13 +10,14 @@ import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanStep;
 import io.paddock.shell.provision.PlanText;
 import io.paddock.shell.provision.Planner;
-import io.paddock.shell.provision.PublicPlan;
+import io.paddock.shell.provision.RuleProtection;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.provision.SourceFormat;
 import io.paddock.shell.provision.SourceReader;
 import io.paddock.shell.session.ShellSession;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
+import io.paddock.shell.tree.ZnodePaths;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -55,12 +56,12 @@ public final class ProvisionOptions {
 
     public static Syntax scope(Syntax syntax) {
         return record(syntax)
-                .flag("fail if a secret would be readable without a login", "--strict-secrets")
+                .flag("fail even for a secret that is public on purpose, or open to an address", "--strict-secrets")
                 .flag(NO_NUMBERS, "--no-numbers")
                 .flag("remove znodes that are not in the source, where it owns them", "--prune")
                 .flag("take ownership of the whole subtree, even from another source", "--adopt")
                 .values("path", "a subtree to leave unchanged; may be given several times", "--protect")
-                .value("name", "the owner name to record in the subtree (default: the file's name)", "--source")
+                .value("name", "the owner name to record in the subtree (default: the file's full path)", "--source")
                 .value("bytes", "the maximum size of a znode's data (default: " + DATA_BYTES_MAX + ")", "--max-bytes");
     }
 
@@ -181,7 +182,30 @@ public final class ProvisionOptions {
         }
     }
 
-    /** Returns the name of a source for its marker: the name of the file without its folder. */
+    /** Adds the option that {@link #refuseExposure} names. */
+    public static Syntax exposure(Syntax syntax) {
+        return syntax.flag("copy secrets that only access rules protect to a place without them", "--with-secrets");
+    }
+
+    /** Fails if a copy would publish a secret. It takes the ACLs with it, but not the access rules. */
+    public static void refuseExposure(Invocation call, Place from, Place to, Plan plan)
+            throws KeeperException, InterruptedException {
+        List<String> open = plan.openSecrets();
+        if (open.isEmpty() || call.has("--with-secrets")) {
+            return;
+        }
+        RuleProtection before = RuleProtection.of(from.zooKeeper(), from.path());
+        RuleProtection after = RuleProtection.of(to.zooKeeper(), to.path());
+        for (PlanStep step : plan.changes()) {
+            String original = ZnodePaths.under(from.path(), ZnodePaths.relative(to.path(), step.path()));
+            if (open.contains(step.path()) && before.covers(original) && !after.surelyCovers(step.path())) {
+                throw ShellFailure.refused("Only access rules protect the secret " + original + ", so everybody could"
+                        + " read its copy; give it an ACL first, or allow this with --with-secrets");
+            }
+        }
+    }
+
+    /** Returns the name of a file without its directory. */
     public static String nameOf(String source) {
         Path name = Path.of(source).toAbsolutePath().normalize().getFileName();
         return SourceReader.isStream(source) || name == null ? "standard input" : name.toString();
@@ -229,9 +253,9 @@ public final class ProvisionOptions {
         }
     }
 
-    /** Prints a plan that a command is about to execute. Only with --dry-run has the user asked to see protected data. */
-    public static void announce(Invocation call, Plan plan) {
-        print(call, call.has("--dry-run") ? plan : PublicPlan.of(plan));
+    /** Prints a plan that a command is about to execute on its own servers. */
+    public static void announce(Invocation call, Plan plan) throws KeeperException, InterruptedException {
+        print(call, PlanDisplay.shown(call, plan, List.of(new PlanDisplay.Side(call.zooKeeper(), plan.root()))));
     }
 
     public static void print(Invocation call, Plan plan) {

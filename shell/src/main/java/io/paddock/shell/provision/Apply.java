@@ -62,6 +62,7 @@ public final class Apply {
     private final DeletionGuard deletions;
     private final List<Batches.Step> writes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private final List<String> lostKinds = new ArrayList<>();
 
     /** The numbers that rise at the end of the first transaction that creates their znode or a child, by path. */
     private final Map<String, Integer> earlyNumbers = new LinkedHashMap<>();
@@ -257,7 +258,7 @@ public final class Apply {
     private void addCreation(PlanStep step) throws KeeperException, InterruptedException {
         ZnodeKind kind = step.after().kind();
         if (!permissions.supports(kind)) {
-            warnings.add(step.path() + " becomes persistent: the server does not support '" + kind.text() + "'"
+            lostKinds.add(step.path() + " becomes persistent: the server does not support '" + kind.text() + "'"
                     + (kind.mode().isTTL() ? " without extendedTypesEnabled=true" : ""));
             kind = ZnodeKind.PERSISTENT;
         }
@@ -295,7 +296,12 @@ public final class Apply {
         return acls.restrictedNeeds();
     }
 
-    /** Returns what the server cannot keep. */
+    /** Returns a sentence for each container or TTL znode that the server can only create as a persistent one. */
+    public List<String> lostKinds() {
+        return List.copyOf(lostKinds);
+    }
+
+    /** Returns what the server may reject. */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }

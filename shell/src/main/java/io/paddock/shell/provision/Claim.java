@@ -1,75 +1,225 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zookeeper.data.Stat;
 
-/** The claim of a source to its root: who else has znodes there, and what the source may do about that. */
+/**
+ * Decides which znodes a source owns, and what it may do to the others.
+ *
+ * <p>A source owns a znode if the marker has the source's name, and states the whole subtree or the root's child that
+ * contains the znode. It prunes only what it owns. Without a root, it also changes only what it owns.
+ */
 final class Claim {
     private final Scope scope;
     private final NavigableMap<String, FetchedZnode> actual;
     private final Optional<Marker> marker;
+    private final DesiredTree desired;
 
     /** The roots of other sources below this one. */
     private final Set<String> otherRoots;
 
-    /** The owner and this source as a message names them, or nothing if there is no other owner. */
-    private final Optional<Rivals> rivals;
+    /** The name of the owner, if that is another source. */
+    private final Optional<String> rival;
 
-    private record Rivals(String owner, String source) {}
+    /** What the source owns before the changes of the plan, with what it takes over now. */
+    private final Ownership ownership;
+
+    /** The children that this ownership lists. */
+    private final Set<String> listed;
 
     Claim(
             Scope scope,
+            DesiredTree desired,
             NavigableMap<String, FetchedZnode> actual,
             Optional<Marker> marker,
-            Markers markers,
-            Set<String> otherRoots) {
+            Markers markers) {
         this.scope = scope;
+        this.desired = desired;
         this.actual = actual;
         this.marker = marker;
-        this.otherRoots = otherRoots;
+        this.otherRoots = rootsOfOthers(scope, actual);
         // Without a marker, the subtree belongs to the owner of the surrounding one, unless it does not exist yet.
         boolean exists = actual.containsKey(scope.root());
         Optional<Marker> nearest = marker.or(() -> markers.markerAbove().filter(above -> exists));
-        if (nearest.filter(found -> found.source().equals(scope.source())).isPresent()) {
-            rivals = nearest.filter(found -> !found.isOf(scope))
-                    .map(found -> new Rivals(
-                            found.origin().shown(found.source()), scope.origin().shown(scope.source())));
-        } else {
-            rivals = nearest.map(Marker::source)
-                    .or(() -> markers.ownerAbove().filter(above -> exists))
-                    .map(name -> new Rivals(name, scope.source()));
-        }
+        this.rival = nearest.isPresent()
+                ? nearest.filter(found -> !found.isOf(scope)).map(Marker::source)
+                : markers.ownerAbove().filter(above -> exists);
+        boolean takesAll = scope.isAdopting() || scope.isDeclared() || (marker.isEmpty() && describesSubtree());
+        this.ownership =
+                hasRoot(scope) && takesAll ? Ownership.whole(scope.root()) : withoutAdoption(scope, actual, marker);
+        this.listed = Set.copyOf(ownership.children());
     }
 
-    boolean hasOtherOwner() {
-        return rivals.isPresent();
+    /** Returns the roots of subtrees below that of a scope that other sources own. */
+    static Set<String> rootsOfOthers(Scope scope, Map<String, FetchedZnode> actual) {
+        return actual.keySet().stream()
+                .filter(path -> ZnodePaths.name(path).equals(Marker.NAME) && !path.equals(scope.marker()))
+                .filter(path -> !path.equals(scope.usualMarker()))
+                .map(ZnodePaths::parent)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean hasRoot(Scope scope) {
+        return scope.rootChoice() == Scope.RootChoice.NAMED;
     }
 
     /**
-     * Fails if the changes need an adoption that the scope lacks. Otherwise returns the warnings on ownership.
+     * Returns whether the source has every znode of the subtree, as an export does. It must also leave their data as it
+     * is, unless the user has asked for a subtree that equals the source.
+     */
+    private boolean describesSubtree() {
+        int unread = 1;
+        for (FetchedZnode znode : actual.values()) {
+            Desired wanted = desired.znodes().get(ZnodePaths.relative(scope.root(), znode.path()));
+            if (wanted == null
+                    || (!scope.isPruning()
+                            && wanted.isContentGiven()
+                            && !wanted.content().equals(znode.content()))) {
+                return false;
+            }
+            unread += znode.stat().getNumChildren() - 1;
+        }
+        // No plan reads /zookeeper.
+        return unread == (scope.serverRoot().equals("/") ? 1 : 0);
+    }
+
+    /** Returns what the source owns unless it takes the subtree over. */
+    static Ownership withoutAdoption(Scope scope, Map<String, FetchedZnode> actual, Optional<Marker> marker) {
+        if (hasRoot(scope) && marker.isEmpty() && !hasChildren(scope, actual)) {
+            return Ownership.whole(scope.root());
+        }
+        return marker.filter(found -> found.isOf(scope))
+                .map(found -> inForce(scope, actual, found))
+                .orElse(Ownership.NOTHING);
+    }
+
+    /** Protected subtrees are not read, and a continuous mirror reads only what has changed. */
+    private static boolean hasChildren(Scope scope, Map<String, FetchedZnode> actual) {
+        FetchedZnode root = actual.get(scope.root());
+        int count = root == null ? 0 : root.stat().getNumChildren();
+        if (count == 1 && scope.serverRoot().equals("/")) {
+            // That child may be /zookeeper.
+            return actual.size() > 1 || !scope.protectedPaths().isEmpty();
+        }
+        return count > 0;
+    }
+
+    /** Returns what a marker states, without the znodes that its source cannot have meant. */
+    static Ownership inForce(Scope scope, Map<String, FetchedZnode> actual, Marker marker) {
+        Stat written = actual.getOrDefault(scope.usualMarker(), actual.get(scope.marker()))
+                .stat();
+        // The copy of a whole subtree begins with its marker. Older znodes were there before the copy.
+        boolean isCopy = !marker.at().isEmpty() && !marker.at().equals(scope.serverRoot());
+        if (isCopy
+                && actual.values().stream()
+                        .filter(znode -> !znode.isEphemeral() && !znode.path().equals(scope.root()))
+                        .filter(znode -> !Marker.isWithinOne(znode.path()))
+                        .anyMatch(znode -> znode.stat().getCzxid() < written.getMzxid())) {
+            return Ownership.NOTHING;
+        }
+        if (scope.root().equals("/") && marker.ownership().equals(Ownership.UNSTATED)) {
+            // The root may have been forgotten. Only the transaction that created the marker proves anything.
+            return Ownership.NOTHING.after(
+                    "/",
+                    actual.values().stream()
+                            .filter(znode -> znode.stat().getCzxid() == written.getCzxid())
+                            .filter(znode -> !Marker.isWithinOne(znode.path()))
+                            .map(znode -> PlanStep.creating(znode.path(), State.of(znode)))
+                            .toList());
+        }
+        // A source writes its marker last, so another program has created a younger child.
+        return marker.ownership().retaining(name -> {
+            FetchedZnode child = actual.get(ZnodePaths.child(scope.root(), name));
+            return child == null || child.stat().getCzxid() <= written.getMzxid();
+        });
+    }
+
+    /** Returns whether the source owns a znode in its subtree. A child of the root that is missing has no other owner. */
+    boolean owns(String path) {
+        if (path.equals(scope.root())) {
+            return !ownership.isPartial();
+        }
+        String child = Ownership.childOf(scope.root(), path);
+        if (!actual.containsKey(ZnodePaths.child(scope.root(), child))) {
+            return true;
+        }
+        // The owner of the whole tree may have forgotten the root of another subtree.
+        return ownership.isPartial()
+                ? listed.contains(child)
+                : hasRoot(scope) || desired.znodes().containsKey(child);
+    }
+
+    /** Returns what the source owns after these changes. */
+    Ownership after(List<PlanStep> changes) {
+        return ownership.after(scope.root(), changes);
+    }
+
+    boolean hasOtherOwner() {
+        return rival.isPresent();
+    }
+
+    /**
+     * Fails if the source may not make these changes. Otherwise returns the warnings on ownership.
      *
      * @param kept the subtrees that no plan of this source prunes
      */
-    List<String> check(DesiredTree desired, List<PlanStep> changes, Set<String> kept) {
+    List<String> check(List<PlanStep> changes, Set<String> kept) {
+        List<String> warnings = checkOtherOwners(changes, kept);
+        List<String> doomed = changes.stream()
+                .filter(step -> step.kind() == PlanStep.Kind.DELETE && !owns(step.path()))
+                .map(PlanStep::path)
+                .sorted(ZnodePaths.ORDER)
+                .toList();
+        if (!doomed.isEmpty()) {
+            throw notPrunable("--prune would remove " + doomed.size() + " znodes such as " + doomed.get(0));
+        }
+        for (PlanStep step : hasRoot(scope) ? List.<PlanStep>of() : changes) {
+            if (!owns(step.path())) {
+                throw withoutRoot("the source would write " + step.path() + ", which it does not own");
+            }
+        }
+        return warnings;
+    }
+
+    private ShellFailure notPrunable(String removal) {
+        if (!hasRoot(scope)) {
+            return withoutRoot(removal);
+        }
+        return ShellFailure.refused(
+                marker.isEmpty()
+                        ? scope.root() + " is not owned by a source yet: " + removal + "; --adopt takes it over"
+                        : "The source '" + scope.source() + "' does not own all of " + scope.root() + ": " + removal
+                                + "; --protect keeps them, and --adopt takes them over");
+    }
+
+    private static ShellFailure withoutRoot(String harm) {
+        return ShellFailure.refused(
+                "--root is missing: " + harm + "; name the subtree of the source with --root, even if it is /");
+    }
+
+    private List<String> checkOtherOwners(List<PlanStep> changes, Set<String> kept) {
         Optional<String> intrusion = otherRoots.isEmpty() ? Optional.empty() : intrusion(changes);
         if (scope.isAdopting()) {
             return Stream.concat(
-                            adoption(desired, changes, kept).stream(),
+                            adoption(changes, kept).stream(),
                             intrusion.map(text -> text + "; --adopt changes it").stream())
                     .toList();
         }
-        if (rivals.isPresent()) {
-            String sentence = ownedByAnother(rivals.get());
+        if (rival.isPresent()) {
+            String sentence = ownedByAnother(rival.get());
             if (changes.isEmpty() && !scope.isDeclared()) {
-                return scope.origin().file().isEmpty() ? List.of() : List.of("the next change will fail: " + sentence);
+                return scope.origin().isKnown() ? List.of("the next change will fail: " + sentence) : List.of();
             }
             throw ShellFailure.refused(sentence);
         }
@@ -77,9 +227,9 @@ final class Claim {
             throw ShellFailure.refused(intrusion.get() + "; --adopt changes it anyway");
         }
         if (!scope.isDeclared()) {
-            return partialStart(desired).stream().toList();
+            return partialStart().stream().toList();
         }
-        List<String> others = others(desired, changes, kept);
+        List<String> others = others(changes, kept);
         if (!others.isEmpty()) {
             throw ShellFailure.refused("A declared source owns its whole root, but " + scope.root() + " has "
                     + counted(others) + "; review a plan with --adopt, and apply it once");
@@ -97,32 +247,37 @@ final class Claim {
         return Optional.empty();
     }
 
-    private String ownedByAnother(Rivals names) {
-        boolean mayBeRenamed = marker.isPresent()
-                && !scope.origin().file().isEmpty()
-                && !scope.origin().hasNeighbour(names.owner());
-        String renaming = "if that is this source, apply it once with --rename-from '" + names.owner()
-                + "', which adopts nothing; otherwise ";
-        return scope.root() + " is owned by the source '" + names.owner() + "', not by '" + names.source() + "'; "
-                + (mayBeRenamed ? renaming : "") + "--adopt takes it over";
+    private String ownedByAnother(String owner) {
+        String sentence = scope.root() + " is owned by the source '" + owner + "', "
+                + (scope.origin().isAnonymous()
+                        ? "and a pipe has no name of its own; "
+                        : "not by '" + scope.source() + "'; ");
+        if (marker.isEmpty()) {
+            return sentence + "--adopt takes it over";
+        }
+        String name = CommandLineText.quoted(owner);
+        return sentence + "if that is this source, "
+                + (scope.declaration().name().isEmpty()
+                        ? "add --source " + name
+                        : "apply it once with --rename-from " + name + ", which adopts nothing")
+                + "; otherwise --adopt takes it over";
     }
 
-    private Optional<String> adoption(DesiredTree desired, List<PlanStep> changes, Set<String> kept) {
-        boolean isWhole = scope.rootChoice() == Scope.RootChoice.NAMED;
-        List<String> others = isWhole ? others(desired, changes, kept) : List.of();
-        if (rivals.isEmpty() && others.isEmpty()) {
+    private Optional<String> adoption(List<PlanStep> changes, Set<String> kept) {
+        List<String> others = hasRoot(scope) ? others(changes, kept) : List.of();
+        if (rival.isEmpty() && others.isEmpty()) {
             return Optional.empty();
         }
         return Optional.of("the source '" + scope.source() + "' adopts " + scope.root()
-                + rivals.map(names -> " from '" + names.owner() + "'").orElse("")
+                + rival.map(owner -> " from '" + owner + "'").orElse("")
                 + (others.isEmpty()
                         ? ""
                         : ", with " + counted(others) + "; from then on, --prune deletes what the source lacks"));
     }
 
     /** An undeclared source does not own what it finds, which shows only when it first has to delete something. */
-    private Optional<String> partialStart(DesiredTree desired) {
-        if (marker.isPresent() || scope.origin().file().isEmpty() || scope.rootChoice() != Scope.RootChoice.NAMED) {
+    private Optional<String> partialStart() {
+        if (marker.isPresent() || !scope.origin().isKnown() || !hasRoot(scope) || !ownership.isPartial()) {
             return Optional.empty();
         }
         return actual.keySet().stream()
@@ -134,10 +289,9 @@ final class Claim {
     }
 
     /** Returns the znodes that the source does not own yet, and that it lacks or would change. */
-    private List<String> others(DesiredTree desired, List<PlanStep> changes, Set<String> kept) {
-        Ownership before = PruneGuard.withoutAdoption(scope, actual, marker);
-        boolean isWhole = !before.isPartial() && (!scope.root().equals("/") || before.equals(Ownership.ALL));
-        if (isWhole && marker.isPresent()) {
+    private List<String> others(List<PlanStep> changes, Set<String> kept) {
+        Ownership before = withoutAdoption(scope, actual, marker);
+        if (!before.isPartial() && marker.isPresent()) {
             return List.of();
         }
         if (actual.isEmpty()) {

@@ -17,15 +17,21 @@ import org.apache.zookeeper.common.PathUtils;
  * @param name the owner's name
  * @param root the absolute path of its subtree
  * @param profile one of the user's profiles
+ * @param record the absolute path of its marker, outside the subtree
  */
-public record Declaration(String name, String root, String profile) {
+public record Declaration(String name, String root, String profile, String record) {
     /** The source declares nothing. */
     public static final Declaration NONE = new Declaration("", "", "");
 
     private static final String DIRECTIVE = "$source";
-    private static final List<String> FIELDS = List.of("name", "root", "profile");
+    private static final List<String> FIELDS = List.of("name", "root", "profile", "record");
     private static final Pattern IN_LINES = Pattern.compile("(?m)^\\$source[:.]");
     private static final Pattern IN_JSON = Pattern.compile("\"\\$source\"\\s*:");
+
+    /** Creates a declaration that leaves the marker in its usual place. */
+    public Declaration(String name, String root, String profile) {
+        this(name, root, profile, "");
+    }
 
     /** Returns whether a key at the top of a source is a part of the declaration. */
     static boolean isKey(String key) {
@@ -56,7 +62,8 @@ public record Declaration(String name, String root, String profile) {
         return new Declaration(
                 fields.getOrDefault("name", name),
                 fields.getOrDefault("root", root),
-                fields.getOrDefault("profile", profile));
+                fields.getOrDefault("profile", profile),
+                fields.getOrDefault("record", record));
     }
 
     private static String text(String field, SourceNode value, Map<String, String> environment) {
@@ -64,7 +71,7 @@ public record Declaration(String name, String root, String profile) {
         if (!FIELDS.contains(field)) {
             throw SourceNode.failure(
                     where,
-                    "$source has only name, root and profile, not '" + field
+                    "$source has only name, root, profile and record, not '" + field
                             + "'; servers and credentials belong in the profile");
         }
         String text = Variables.replace(environment, value.text(), where, (variable, isMissing) -> {
@@ -75,11 +82,11 @@ public record Declaration(String name, String root, String profile) {
         if (text.isBlank() || (field.equals("name") && text.equals(Scope.NO_OWNER))) {
             throw SourceNode.failure(where, "the " + field + " in $source must be a string that names one");
         }
-        if (field.equals("root")) {
+        if (field.equals("root") || field.equals("record")) {
             try {
                 PathUtils.validatePath(text);
             } catch (IllegalArgumentException e) {
-                throw SourceNode.failure(where, "the root in $source is invalid: " + e.getMessage());
+                throw SourceNode.failure(where, "the " + field + " in $source is invalid: " + e.getMessage());
             }
         }
         return text;
@@ -139,6 +146,7 @@ public record Declaration(String name, String root, String profile) {
         fields.put("name", name);
         fields.put("root", root);
         fields.put("profile", profile);
+        fields.put("record", record);
         fields.values().removeIf(String::isEmpty);
         fields.replaceAll((field, text) -> Export.escapeVariables(text));
         return fields;

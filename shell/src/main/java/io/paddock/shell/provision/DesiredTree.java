@@ -107,6 +107,11 @@ public final class DesiredTree {
         return new DesiredTree(changed, subtreeAcls, listFormats, withoutContent);
     }
 
+    /** Returns whether a znode has an ACL of its own, and not only one from {@code $subtreeAcl} or {@code $exact}. */
+    boolean hasOwnAcl(String path) {
+        return !written.get(path).acl().isEmpty();
+    }
+
     /** Returns whether no file or document has stated any znodes. */
     boolean isUnstated() {
         return written.isEmpty();
@@ -117,6 +122,14 @@ public final class DesiredTree {
         if (!withoutContent.isEmpty()) {
             throw SourceNode.failure(
                     withoutContent, "it has no content, so --prune removes nothing; write {} if it is to be empty");
+        }
+    }
+
+    /** Fails if a part of the source has no content, because it may have lost the values that override others. */
+    void requireContentToChange() {
+        if (!withoutContent.isEmpty()) {
+            throw SourceNode.failure(
+                    withoutContent, "it has no content, so nothing was changed; write {} if it is to be empty");
         }
     }
 

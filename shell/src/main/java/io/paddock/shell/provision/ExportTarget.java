@@ -19,7 +19,10 @@ public final class ExportTarget {
         boolean isExport = text.startsWith("# paddock export") || text.contains("\"$exact\"");
         boolean isSource = text.contains("$secret")
                 || Declaration.isIn(text)
-                || (!text.isBlank() && markers.hasSource(String.valueOf(file.getFileName())));
+                || (!text.isBlank()
+                        && (markers.hasSource(String.valueOf(file.getFileName()))
+                                || markers.hasSource(
+                                        file.toAbsolutePath().normalize().toString())));
         if (text.startsWith("{\"format\":1}\n") || OwnFiles.isOne(text) || (isSource && !isExport)) {
             throw ShellFailure.refused(
                     file + " is a source, a saved plan or a rollback file, and not an earlier export;"

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param root the root of the subtree; empty if that is the parent of the marker
  * @param ownership what the source may prune
  * @param at the root as the server names it, which shows that a marker is a copy; empty if that is unknown
- * @param origin where the source is
+ * @param origin the overlays of the source
  */
 public record Marker(
         String source,
@@ -60,7 +60,7 @@ public record Marker(
 
     /** Returns whether the source of a scope has written this marker. */
     public boolean isOf(Scope scope) {
-        return source.equals(scope.source()) && !scope.origin().differsFrom(origin);
+        return source.equals(scope.source()) && !scope.origin().isAnonymous();
     }
 
     /** Returns the root of the subtree that this marker describes if it is at this path. */

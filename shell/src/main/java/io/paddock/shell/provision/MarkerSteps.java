@@ -18,20 +18,16 @@ final class MarkerSteps {
 
     private MarkerSteps() {}
 
-    /** Returns whether the marker lacks the origin of its source, and this session may add it. */
+    /** Returns whether the marker lacks the overlays of its source, and this session may add them. */
     static boolean mayAddOrigin(Permissions permissions, Scope scope, Plan plan)
             throws KeeperException, InterruptedException {
         FetchedZnode there = plan.actual().get(scope.marker());
-        if (there == null
-                || (!scope.origin().isKnown() && scope.origin().overlays().isEmpty())) {
+        if (there == null) {
             return false;
         }
         Marker marker = Marker.read(there.path(), there.content());
-        boolean lacksPosition = scope.origin().isKnown()
-                && !marker.origin().isKnown()
-                && marker.at().isEmpty();
         return marker.isOf(scope)
-                && (lacksPosition || scope.origin().addsLayersTo(marker.origin()))
+                && scope.origin().addsLayersTo(marker.origin())
                 && permissions.allows(there, Perms.WRITE);
     }
 

@@ -38,6 +38,11 @@ public record Ownership(Kind kind, List<String> children) {
         children = List.copyOf(children);
     }
 
+    /** Returns the ownership of a whole subtree. */
+    static Ownership whole(String root) {
+        return root.equals("/") ? ALL : UNSTATED;
+    }
+
     /** Reads the field of a marker. An unknown value gives no right to prune. */
     static Ownership read(SourceNode marker) {
         SourceNode owns = marker.children().get(FIELD);

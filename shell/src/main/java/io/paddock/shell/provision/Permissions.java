@@ -73,6 +73,19 @@ public final class Permissions {
                 .anyMatch(scheme -> scheme.equals("world") || scheme.equals("ip"));
     }
 
+    /** Returns whether an identity in the form {@code scheme:id} stands for all clients. */
+    static boolean isEverybody(String identity) {
+        return identity.equals("world:anyone") || (identity.startsWith("ip:") && identity.endsWith("/0"));
+    }
+
+    /** Returns whether all clients may read a znode, or give themselves that permission. */
+    static boolean isReadableByEverybody(List<ACL> acl) {
+        return isReadableWithoutLogin(acl.stream()
+                .filter(entry -> isEverybody(
+                        entry.getId().getScheme() + ":" + entry.getId().getId()))
+                .toList());
+    }
+
     private static boolean grants(List<ACL> acl, int permissions, List<Id> identities) {
         int granted = 0;
         for (ACL entry : acl) {

@@ -69,12 +69,9 @@ public record Plan(
         return new Plan(root, changes, extra, isExtraOwned, actual, secrets, isMarkerStale, all, ownership);
     }
 
-    /** Returns whether it only adds znodes, and leaves every secret that this marker lists one. */
-    public boolean isOnlyAdding(Marker marker) {
-        return changes.stream()
-                        .allMatch(step ->
-                                step.kind() == PlanStep.Kind.CREATE || step.kind() == PlanStep.Kind.SET_SEQUENCE)
-                && secrets.containsAll(marker.secrets());
+    /** Returns a copy that writes the marker, even if nothing else changes. */
+    public Plan withStaleMarker() {
+        return new Plan(root, changes, extra, isExtraOwned, actual, secrets, true, warnings, ownership);
     }
 
     /** Returns whether the server has hidden a password hash from the session that has read the znodes. */

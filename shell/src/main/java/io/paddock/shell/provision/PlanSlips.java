@@ -1,12 +1,15 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
+import java.util.Map;
+import org.apache.zookeeper.data.ACL;
 
-/** Finds the changes of a plan that an empty variable or a mistyped option has probably caused. */
-final class PlanSlips {
+/** Finds the changes of a plan that an empty variable, a forgotten ACL or a mistyped option has probably caused. */
+public final class PlanSlips {
     private PlanSlips() {}
 
     /** Fails if an empty variable would erase a value, or become a part of one that the plan does not show. */
@@ -48,13 +51,38 @@ final class PlanSlips {
         }
     }
 
+    /** Fails if everybody could read a secret of the source, unless the source states that ACL for this very znode. */
+    public static void refuseOpenSecrets(DesiredTree desired, Plan plan, RuleProtection rules) {
+        List<String> secrets = desired.secrets();
+        Map<String, List<ACL>> acls = secrets.isEmpty() ? Map.of() : plan.aclsAfter();
+        for (String relative : secrets) {
+            Desired znode = desired.znodes().get(relative);
+            String path = ZnodePaths.under(plan.root(), relative);
+            // An export leaves out an open ACL, and has the data of its secrets in itself.
+            boolean isExported = znode.isAclGiven()
+                    && desired.subtreeAcl(relative).isEmpty()
+                    && znode.supply().secret().isEmpty()
+                    && znode.supply().variables().isEmpty();
+            if (Permissions.isReadableByEverybody(acls.get(path))
+                    && !desired.hasOwnAcl(relative)
+                    && !isExported
+                    && !rules.surelyCovers(path)) {
+                throw SourceNode.failure(
+                        znode.where(),
+                        "everybody could read the secret " + path + "; protect it with $acl or $subtreeAcl, such as"
+                                + " \"auth::cdrwa\", or give this znode the $acl \"" + Export.OPEN
+                                + "\" if it is to be public");
+            }
+        }
+    }
+
     /** Fails if a protected path protects nothing, but names one of the znodes to delete when read from the root. */
     static void refuseMisplacedProtection(Scope scope, List<String> doomed) {
         for (String typed : scope.protectedPaths()) {
             String meant = ZnodePaths.under(scope.root(), ZnodePaths.relative("/", typed));
             if (!ZnodePaths.isWithin(scope.root(), typed) && doomed.contains(meant)) {
                 throw ShellFailure.usage("--protect " + typed + " is outside " + scope.root()
-                        + ", so --prune would remove " + meant + "; write --protect " + meant);
+                        + ", so --prune would remove " + meant + "; write --protect " + CommandLineText.quoted(meant));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.Content;
@@ -124,42 +125,39 @@ public final class Planner {
     public Plan plan(DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Markers markers) {
         List<String> warnings = new ArrayList<>();
         List<PlanStep> changes = completed(writes(desired, actual, markers), desired, actual, warnings);
-        Set<String> roots = rootsOfOthers(actual);
         Set<String> kept = recordedOutside(desired, actual, warnings);
-        kept.addAll(roots);
+        kept.addAll(Claim.rootsOfOthers(scope, actual));
         List<String> extra = extra(desired, actual, kept);
-        warnOfHiddenMarker(actual, markers, warnings);
+        checkHiddenMarker(actual, markers, warnings);
         warnings.addAll(OwnFiles.warnings(actual.values()));
-        Claim claim = new Claim(scope, actual, marker(actual), markers, roots);
+        Claim claim = new Claim(scope, desired, actual, marker(actual), markers);
         PlanSlips.refuseEmptyVariables(scope.root(), desired, changes);
         boolean isRemoving = scope.isPruning() && !extra.isEmpty();
         if (isRemoving) {
             desired.requireContentToPrune();
             changes.addAll(removals(extra, actual, markers));
         }
-        warnings.addAll(0, claim.check(desired, changes, kept));
-        PruneGuard guard = new PruneGuard(scope, actual, marker(actual));
+        if (changes.stream()
+                .anyMatch(step -> step.kind() == PlanStep.Kind.SET || step.kind() == PlanStep.Kind.SET_ACL)) {
+            desired.requireContentToChange();
+        }
+        warnings.addAll(0, claim.check(changes, kept));
         if (isRemoving) {
-            guard.check(extra, desired);
             PlanSlips.refuseMisplacedProtection(scope, extra);
         }
-        marker(actual)
-                .filter(marker -> marker.isOf(scope) && !changes.isEmpty())
-                .ifPresent(marker ->
-                        warnings.addAll(scope.origin().warnings(marker.origin(), scope.root(), scope.source())));
         for (String path : isRemoving ? List.<String>of() : extra) {
             if (desired.subtreeAcl(ZnodePaths.relative(scope.root(), path)).isPresent()) {
                 warnings.add(path + " is not in the source, so $subtreeAcl does not apply to it");
             }
         }
         List<String> secrets = secretsFromThenOn(desired, actual, changes);
-        Ownership ownership = guard.after(changes);
+        Ownership ownership = claim.after(changes);
         boolean isMarkerStale = (scope.isAdopting() || !claim.hasOtherOwner()) && !isMarked(actual, secrets, ownership);
         return new Plan(
                 scope.root(),
                 changes,
                 isRemoving ? List.of() : extra,
-                guard.mayPrune(extra, desired),
+                extra.stream().allMatch(claim::owns),
                 actual,
                 secrets,
                 isMarkerStale,
@@ -168,7 +166,7 @@ public final class Planner {
     }
 
     /**
-     * Returns the plan that changes only the owner's name and position in the marker.
+     * Returns the plan that changes only the owner's name in the marker.
      *
      * @param earlier the present owner, as messages name it
      */
@@ -176,14 +174,13 @@ public final class Planner {
         Marker marker = marker(actual)
                 .orElseThrow(
                         () -> ShellFailure.refused(scope.root() + " has no owner to rename; leave out --rename-from"));
-        String owner =
-                marker.source().equals(scope.source()) ? marker.origin().shown(marker.source()) : marker.source();
+        String owner = marker.source();
         if (marker.isOf(scope)) {
             // A pipeline that keeps the option must not succeed without applying anything.
             throw ShellFailure.refused(
                     "The source '" + scope.source() + "' owns " + scope.root() + " already; leave out --rename-from");
         }
-        if (!earlier.equals(marker.source()) && !earlier.equals(marker.origin().shown(marker.source()))) {
+        if (!earlier.equals(owner)) {
             throw ShellFailure.refused(scope.root() + " is owned by the source '" + owner + "', not by '" + earlier
                     + "'; nothing was changed");
         }
@@ -198,21 +195,15 @@ public final class Planner {
                 marker.secrets(),
                 true,
                 List.of(note),
-                PruneGuard.inForce(scope, actual, marker));
+                Claim.inForce(scope, actual, marker));
     }
 
-    /** Returns the marker if it names this source, but at another position. */
-    public Optional<Marker> namesake(NavigableMap<String, FetchedZnode> actual) {
+    /** Returns in words how the overlays differ from those of this source's last apply, if they do. */
+    public Optional<String> changedOverlays(NavigableMap<String, FetchedZnode> actual) {
         return marker(actual)
-                .filter(marker ->
-                        marker.source().equals(scope.source()) && scope.origin().isElsewhere(marker.origin()));
-    }
-
-    /** Returns whether the owner counts as another source, but may be this one before a move in git. */
-    public boolean mayHaveMoved(NavigableMap<String, FetchedZnode> actual) {
-        return namesake(actual)
-                .filter(marker -> !marker.isOf(scope) && scope.origin().mayHaveMovedFrom(marker.origin()))
-                .isPresent();
+                .filter(marker -> marker.isOf(scope))
+                .flatMap(marker -> scope.origin().changeFrom(marker.origin()))
+                .map(change -> scope.root() + " " + change);
     }
 
     /** Returns the plan for a copy that nobody owns. It deletes nothing, and replaces no ACL that protects anything. */
@@ -227,6 +218,10 @@ public final class Planner {
         List<String> warnings = new ArrayList<>();
         for (PlanStep step : all) {
             if (step.kind() == PlanStep.Kind.SET_ACL && !step.before().acl().equals(ZooDefs.Ids.OPEN_ACL_UNSAFE)) {
+                if (PublicPlan.isProtected(step.after()) && !PublicPlan.isProtected(step.before())) {
+                    throw ShellFailure.refused(step.path() + " would keep its own ACL, which lets everybody read the"
+                            + " protected data; change that ACL first, or allow this with --open");
+                }
                 warnings.add(step.path() + " exists and keeps its own ACL");
             } else {
                 writes.add(step);
@@ -353,7 +348,7 @@ public final class Planner {
 
     /** Returns what the owner of the subtree may prune. */
     Optional<Ownership> ownership(NavigableMap<String, FetchedZnode> actual) {
-        return marker(actual).map(marker -> PruneGuard.inForce(scope, actual, marker));
+        return marker(actual).map(marker -> Claim.inForce(scope, actual, marker));
     }
 
     /** A marker in the subtree counts until a plan moves it outside. */
@@ -444,15 +439,6 @@ public final class Planner {
         return acl.stream().distinct().sorted(ACL_ORDER).toList();
     }
 
-    /** Returns the roots of subtrees below this one that other sources own. */
-    private Set<String> rootsOfOthers(NavigableMap<String, FetchedZnode> actual) {
-        return actual.keySet().stream()
-                .filter(path -> ZnodePaths.name(path).equals(Marker.NAME) && !path.equals(scope.marker()))
-                .filter(path -> !path.equals(scope.usualMarker()))
-                .map(ZnodePaths::parent)
-                .collect(Collectors.toSet());
-    }
-
     /** Returns the markers that other sources keep outside their subtrees, and those of the subtrees that are in this one. */
     private Set<String> recordedOutside(DesiredTree desired, Map<String, FetchedZnode> actual, List<String> warnings) {
         Set<String> kept = new HashSet<>();
@@ -466,18 +452,26 @@ public final class Planner {
             String owned = isBelow ? marker.root() : path;
             kept.addAll(List.of(path, owned));
             if (scope.isPruning()) {
-                warnings.add(owned + " stays, because the source '" + marker.source() + "' owns it; delete " + path
-                        + " to end that");
+                warnings.add(owned + " stays, because the source '" + marker.source() + "' owns it; delete "
+                        + CommandLineText.quoted(path) + " to end that");
             }
         }));
         return kept;
     }
 
-    private void warnOfHiddenMarker(Map<String, FetchedZnode> actual, Markers markers, List<String> warnings) {
-        markers.rootAbove()
-                .filter(above -> !actual.containsKey(scope.marker()) && !ZnodePaths.isWithin(above, scope.marker()))
-                .ifPresent(above -> warnings.add("the source that owns " + above + " would prune " + scope.root()
-                        + "; keep the record below " + above + ", or give that source --protect"));
+    /** The owner of the surrounding subtree learns of this one only from a marker that it reads. */
+    private void checkHiddenMarker(Map<String, FetchedZnode> actual, Markers markers, List<String> warnings) {
+        Optional<String> above = markers.rootAbove()
+                .filter(root -> !actual.containsKey(scope.marker()) && !ZnodePaths.isWithin(root, scope.marker()));
+        if (above.isEmpty()) {
+            return;
+        }
+        String danger = "source that owns " + above.get() + " would prune " + scope.root() + "; keep the record below "
+                + above.get() + ", or give that source --protect";
+        if (!scope.isAdopting()) {
+            throw ShellFailure.refused("The " + danger + ", and apply this one once with --adopt");
+        }
+        warnings.add("the " + danger);
     }
 
     /** Returns the znodes that are not in the source, without those that the source must not delete. */

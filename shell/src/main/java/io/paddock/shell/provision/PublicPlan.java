@@ -4,20 +4,26 @@ import io.paddock.shell.tree.HiddenAcl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
-/** Prepares a plan for output that may end up in a log: without password hashes, and without data that an ACL protects. */
+/** Prepares a plan for output that may end up in a log: without password hashes, and without protected data. */
 public final class PublicPlan {
     private PublicPlan() {}
 
-    /** Returns a plan to print. It must not be executed, because its ACLs are incomplete. */
-    public static Plan of(Plan plan) {
+    /**
+     * Returns a plan to print. It must not be executed, because its ACLs are incomplete.
+     *
+     * @param isRuled whether access rules protect the data of a path
+     */
+    public static Plan of(Plan plan, Predicate<String> isRuled) {
         // The data and the ACL of a znode change in separate steps.
         Set<String> protectedPaths = plan.changes().stream()
-                .filter(change -> isProtected(change.before()) || isProtected(change.after()))
+                .filter(change ->
+                        isProtected(change.before()) || isProtected(change.after()) || isRuled.test(change.path()))
                 .map(PlanStep::path)
                 .collect(Collectors.toSet());
         return hiding(plan, protectedPaths);

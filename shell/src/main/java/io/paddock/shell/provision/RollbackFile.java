@@ -121,8 +121,8 @@ public final class RollbackFile {
         } catch (FileAlreadyExistsException e) {
             throw ShellFailure.usage("The rollback file " + file + " already exists");
         } catch (IOException e) {
-            throw ShellFailure.usage(
-                    "Cannot write the rollback file " + file + ": " + FileFailures.reason(e) + "; nothing was changed");
+            throw ShellFailure.usage("Cannot write the rollback file " + file + ": " + FileFailures.reason(e)
+                    + "; nothing was changed." + " Name another file with --backup, or keep none with --no-backup");
         }
     }
 
@@ -136,10 +136,10 @@ public final class RollbackFile {
 
     /** Returns the children that the source owned, or null unless the plan gives it the whole subtree by adoption. */
     private static Json ownedBeforeAdoption(Scope scope, Plan plan) {
-        if (!(scope.isAdopting() || scope.isDeclared()) || plan.ownership().isPartial()) {
+        if (plan.ownership().isPartial()) {
             return Json.NULL;
         }
-        Ownership before = PruneGuard.withoutAdoption(scope, plan.actual(), new Planner(scope).marker(plan.actual()));
+        Ownership before = Claim.withoutAdoption(scope, plan.actual(), new Planner(scope).marker(plan.actual()));
         return before.equals(plan.ownership()) ? Json.NULL : Json.strings(before.children());
     }
 

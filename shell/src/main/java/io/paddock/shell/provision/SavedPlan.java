@@ -78,7 +78,8 @@ public final class SavedPlan {
         DesiredTree desired = planned.desired();
         List<String> secrets = List.copyOf(desired.secretSources());
         SavedSteps steps = new SavedSteps(scope, applier(scope), () -> desired);
-        List<PlanStep> shown = PublicPlan.of(plan).changes();
+        List<PlanStep> shown = PublicPlan.of(plan, RuleProtection.of(zooKeeper, scope.root())::covers)
+                .changes();
         List<Json> changes = new ArrayList<>();
         for (int i = 0; i < shown.size(); i++) {
             changes.add(steps.json(plan.changes().get(i), shown.get(i), secrets));
@@ -239,7 +240,7 @@ public final class SavedPlan {
                         saved.textsOf("protected"),
                         Integer.MAX_VALUE,
                         identities)
-                .withSource(saved.textOf("source"), origin.with(origin.layers(), declaration))
+                .withSource(saved.textOf("source"), origin.with(declaration))
                 .on(saved.textOf("servers"));
         return saved.textOf("record").isEmpty() ? scope : scope.withMarker(saved.textOf("record"));
     }

@@ -20,7 +20,7 @@ import org.apache.zookeeper.data.Id;
  * @param marker the path of the znode that records the owner
  * @param rootChoice how the user chose the root
  * @param chroot the chroot of the session, or an empty string
- * @param origin where the source is
+ * @param origin how the source is put together
  */
 public record Scope(
         String root,

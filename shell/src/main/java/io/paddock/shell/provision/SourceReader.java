@@ -106,7 +106,8 @@ public final class SourceReader {
         return source.equals("-") || (isDescriptor(source) && !Files.isRegularFile(Path.of(source)));
     }
 
-    private static boolean isDescriptor(String source) {
+    /** Returns whether a path names an open file of the process, which differs from call to call. */
+    public static boolean isDescriptor(String source) {
         return source.matches("/dev/stdin|(?:/dev|/proc/[^/]+)/fd/\\d+");
     }
 

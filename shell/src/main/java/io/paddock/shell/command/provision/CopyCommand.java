@@ -46,7 +46,8 @@ public final class CopyCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
         String does = isMove() ? "Moves" : "Copies";
-        Syntax syntax = Syntax.named(name, does + " a znode or a subtree, also to or from other servers.")
+        Syntax syntax = PlanWriter.kindOption(
+                        Syntax.named(name, does + " a znode or a subtree, also to or from other servers."))
                 .flag("replace the data of existing znodes", "-f")
                 .flag("create missing parents of the target", "-p")
                 .flag("give the new znodes an open ACL instead of the original one", "--open")
@@ -54,7 +55,7 @@ public final class CopyCommand implements ShellCommand {
                 .value("hosts", "the target is on these servers", "--to")
                 .argument(Syntax.PATH + " from", "the znode: a path, or HOST:PORT/path")
                 .argument(Syntax.PATH + " to", "the new path; with a trailing slash, the new parent");
-        return (isMove() ? syntax : syntax.flag("include all descendants", "-r"))
+        return ProvisionOptions.exposure(isMove() ? syntax : syntax.flag("include all descendants", "-r"))
                 .example(name + (isMove() ? "" : " -r") + " /app /app-old", "with the data and the ACLs")
                 .example(name + (isMove() ? "" : " -r") + " /app zk2:2181/app", "to another ensemble")
                 .example(name + (isMove() ? "" : " -r") + " zk2:2181/app /", "from another ensemble, to /app");
@@ -79,6 +80,7 @@ public final class CopyCommand implements ShellCommand {
                     Subtree.original(call, read.values(), ", or give the copy an open ACL with --open");
             Markers markers = Markers.of(source).andAbove(from.zooKeeper(), from.path());
             Plan plan = plan(call, to, DesiredTree.of(from.path(), source, markers));
+            ProvisionOptions.refuseExposure(call, from, to, plan);
             Apply copy = prepare(call, to, plan.changes(), plan.actual());
             PlanWriter writer = new PlanWriter(call);
             writer.warn(plan, copy);

@@ -5,6 +5,7 @@ import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PastRequest;
 import io.paddock.shell.command.PastSubtree;
 import io.paddock.shell.command.Place;
+import io.paddock.shell.command.PlanDisplay;
 import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Subtree;
@@ -18,6 +19,7 @@ import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.tree.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
+import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 
@@ -25,10 +27,10 @@ import org.apache.zookeeper.KeeperException;
 public final class DiffCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
-        return PastRequest.options(ProvisionOptions.record(ProvisionOptions.source(Syntax.named(
+        return PlanDisplay.options(PastRequest.options(ProvisionOptions.record(ProvisionOptions.source(Syntax.named(
                                 "diff",
                                 "Prints the differences between two subtrees. Exits with status 2 if they differ.")
-                        .twoIsForDifferences("the subtrees differ"))))
+                        .twoIsForDifferences("the subtrees differ")))))
                 .argument(Syntax.PATH + " left", "a path, or HOST:PORT/path")
                 .optional(
                         Syntax.PATH + " right",
@@ -45,43 +47,54 @@ public final class DiffCommand implements ShellCommand {
         if (at.isEmpty() && call.count() < 2) {
             throw call.usage("Missing required parameter: 'path right'");
         }
+        String other = call.argument(call.count() - 1);
         try (Place left = Place.of(call, call.argument(0))) {
-            Scope scope = ProvisionOptions.scope(call, left.path(), "").withDataBytesMax(Integer.MAX_VALUE);
-            boolean isDeleted = call.count() < 2 && left.zooKeeper().exists(left.path(), false) == null;
-            DesiredTree right = isDeleted ? DesiredTree.empty() : right(call, call.argument(call.count() - 1));
-            Plan plan;
-            if (at.isPresent()) {
-                PastSubtree past = PastSubtree.of(call, left, at.get());
-                plan = new Planner(scope).differences(right, past.znodes(), past.markers());
+            PlanDisplay.Side leftSide = new PlanDisplay.Side(left.zooKeeper(), left.path());
+            if (call.count() < 2 && left.zooKeeper().exists(left.path(), false) == null) {
+                compare(call, left, DesiredTree.empty(), List.of(leftSide));
+            } else if (other.startsWith("@")) {
+                compare(call, left, ProvisionOptions.read(call, other.substring(1)), List.of(leftSide));
             } else {
-                plan = ProvisionOptions.differences(call, left.zooKeeper(), scope, right);
-            }
-            if (call.output().isJson()) {
-                ProvisionOptions.print(call, plan);
-            } else {
-                ProvisionOptions.print(call, PlanText.differences(plan));
-            }
-            if (!plan.isEmpty()) {
-                throw ShellFailure.silent(ExitStatus.DIFFERENT);
+                try (Place right = Place.of(call, other)) {
+                    PlanDisplay.Side rightSide = new PlanDisplay.Side(right.zooKeeper(), right.path());
+                    compare(call, left, read(call, right), List.of(leftSide, rightSide));
+                }
             }
         }
     }
 
-    private static DesiredTree right(Invocation call, String typed) throws KeeperException, InterruptedException {
-        if (typed.startsWith("@")) {
-            return ProvisionOptions.read(call, typed.substring(1));
+    private static DesiredTree read(Invocation call, Place right) throws KeeperException, InterruptedException {
+        return DesiredTree.of(
+                right.zooKeeper(),
+                right.path(),
+                Subtree.read(
+                                call,
+                                right.zooKeeper(),
+                                right.path(),
+                                Detail.ALL,
+                                path -> !ZnodePaths.isWithin("/zookeeper", path))
+                        .values());
+    }
+
+    private static void compare(Invocation call, Place left, DesiredTree right, List<PlanDisplay.Side> sides)
+            throws KeeperException, InterruptedException {
+        Optional<Moment> at = PastRequest.at(call);
+        Scope scope = ProvisionOptions.scope(call, left.path(), "").withDataBytesMax(Integer.MAX_VALUE);
+        Plan plan;
+        if (at.isPresent()) {
+            PastSubtree past = PastSubtree.of(call, left, at.get());
+            plan = new Planner(scope).differences(right, past.znodes(), past.markers());
+        } else {
+            plan = ProvisionOptions.differences(call, left.zooKeeper(), scope, right);
         }
-        try (Place right = Place.of(call, typed)) {
-            return DesiredTree.of(
-                    right.zooKeeper(),
-                    right.path(),
-                    Subtree.read(
-                                    call,
-                                    right.zooKeeper(),
-                                    right.path(),
-                                    Detail.ALL,
-                                    path -> !ZnodePaths.isWithin("/zookeeper", path))
-                            .values());
+        Plan shown = PlanDisplay.shown(call, plan, sides);
+        if (call.output().isJson()) {
+            ProvisionOptions.print(call, shown);
+        } else {
+            ProvisionOptions.print(call, PlanText.differences(shown));
+        }
+        if (!plan.isEmpty()) {
+            throw ShellFailure.silent(ExitStatus.DIFFERENT);
         }
     }
 }

@@ -28,12 +28,16 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 
 /** Exports a subtree to a source. */
 public final class ExportCommand implements ShellCommand {
+    private static final int READS_MAX = 5;
+
     @Override
     public Syntax syntax() {
         return PastRequest.options(Syntax.named(
@@ -43,7 +47,8 @@ public final class ExportCommand implements ShellCommand {
                 .value("file", "read this backup file instead of a server; the path ignores any chroot", "--from")
                 .flag("declare the source's name, its root and the current profile", "--declare")
                 .flag("omit the ACLs, so that everybody has access", "--open")
-                .flag("allow --open although the subtree has secrets", "--with-secrets")
+                .flag("allow --open or standard output although the subtree has secrets", "--with-secrets")
+                .flag("accept a mixture of old and new data from a subtree that keeps changing", "--allow-inconsistent")
                 .value("path", "the record that lists the secrets, if it is outside the subtree", "--record")
                 .flag("also replace a file that is a source, a saved plan or a rollback file", "--force")
                 .argument(Syntax.PATH, "the root of the subtree: a path, or HOST:PORT/path")
@@ -94,12 +99,20 @@ public final class ExportCommand implements ShellCommand {
     private static void export(Invocation call, String root, Collection<FetchedZnode> read, Markers markers)
             throws InterruptedException {
         Collection<FetchedZnode> znodes = Subtree.original(call, read, ", or omit the ACLs with --open");
-        znodes.stream().map(FetchedZnode::path).filter(markers::isSecret).forEach(path -> admitSecret(call, path));
+        String target = call.count() > 1 ? call.argument(1) : "";
+        for (FetchedZnode znode : znodes) {
+            if (markers.isSecret(znode.path())) {
+                admitSecret(call, znode.path(), target);
+            }
+        }
         for (String marker : markers.unreadable()) {
+            if (call.has("--open") && !call.has("--with-secrets")) {
+                throw ShellFailure.refused("You may not read " + marker + ", so --open could export secrets without"
+                        + " an ACL; add --with-secrets to allow that");
+            }
             call.output()
                     .remark("Warning: the export does not mark the secrets in " + marker + ", which you may not read");
         }
-        String target = call.count() > 1 ? call.argument(1) : "";
         String name = call.value("--format").orElseGet(() -> formatOf(target));
         Declaration declaration = declaration(call, root, markers);
         boolean isGuarded = !call.has("--force") && !target.isEmpty() && !TargetFile.isStandardOutput(Path.of(target));
@@ -131,33 +144,65 @@ public final class ExportCommand implements ShellCommand {
         return new Declaration(
                 markers.ownerOf(root).orElse(root.equals("/") ? "root" : root.substring(1)),
                 root,
-                isOfSession ? call.session().profileName() : "");
+                isOfSession ? call.session().profileName() : "",
+                call.value("--record").map(call::absolute).orElse(""));
     }
 
+    /** Returns a state that the subtree has had: one without events during its read, or one that two reads agree on. */
     private static Collection<FetchedZnode> read(Invocation call, Place place)
             throws KeeperException, InterruptedException {
+        Collection<FetchedZnode> read;
         try (ChangeWatch watch = ChangeWatch.on(place.zooKeeper(), place.path())) {
-            Collection<FetchedZnode> read = Subtree.read(
-                            call,
-                            place.zooKeeper(),
-                            place.path(),
-                            Detail.ALL,
-                            path -> !ZnodePaths.isWithin("/zookeeper", path))
-                    .values();
-            if (watch.hasChanged()) {
-                call.output()
-                        .remark("Warning: " + place.path()
-                                + " changed during the export, so the export is a mixture of old"
-                                + " and new data. Stop the writers and export again");
+            read = readOnce(call, place);
+            if (!watch.hasChanged()) {
+                return read;
             }
-            return read;
         }
+        for (int reads = 1; reads < READS_MAX; reads++) {
+            Map<String, List<Long>> earlier = versions(read);
+            read = readOnce(call, place);
+            if (versions(read).equals(earlier)) {
+                return read;
+            }
+        }
+        String mixture = place.path() + " kept changing during " + READS_MAX + " reads, so the export ";
+        if (!call.has("--allow-inconsistent")) {
+            throw ShellFailure.refused(mixture + "would be a mixture of old and new data; nothing was written. Stop the"
+                    + " writers, export one moment with --at or --from, or add --allow-inconsistent");
+        }
+        call.output().remark("Warning: " + mixture + "is a mixture of old and new data");
+        return read;
     }
 
-    private static void admitSecret(Invocation call, String path) {
+    private static Collection<FetchedZnode> readOnce(Invocation call, Place place)
+            throws KeeperException, InterruptedException {
+        return Subtree.read(
+                        call,
+                        place.zooKeeper(),
+                        place.path(),
+                        Detail.ALL,
+                        path -> !ZnodePaths.isWithin("/zookeeper", path))
+                .values();
+    }
+
+    /** Ephemerals come and go in a subtree that is in use, and are no part of an export. */
+    private static Map<String, List<Long>> versions(Collection<FetchedZnode> read) {
+        return read.stream()
+                .filter(znode -> !znode.isEphemeral())
+                .collect(Collectors.toMap(
+                        FetchedZnode::path,
+                        znode -> List.of(
+                                znode.stat().getMzxid(), (long) znode.stat().getAversion())));
+    }
+
+    private static void admitSecret(Invocation call, String path, String target) {
         if (call.has("--open") && !call.has("--with-secrets")) {
             throw ShellFailure.refused(
                     path + " is a secret, which --open would export without an ACL; add --with-secrets to allow that");
+        }
+        if ((target.isEmpty() || TargetFile.isStandardOutput(Path.of(target))) && !call.has("--with-secrets")) {
+            throw ShellFailure.refused(
+                    path + " is a secret, which the export would print; name a file, or add --with-secrets");
         }
         call.output().remark("Warning: the export contains the secret " + path);
     }

@@ -25,8 +25,9 @@ public final class MirrorCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return PlanWriter.options(ProvisionOptions.scope(Syntax.named(
-                        "mirror", "Changes a subtree to match another, also on other servers. Leaves out ephemerals.")))
+        Syntax syntax = PlanWriter.options(ProvisionOptions.scope(Syntax.named(
+                "mirror", "Changes a subtree to match another, also on other servers. Leaves out ephemerals.")));
+        return ProvisionOptions.exposure(syntax)
                 .flag("keep mirroring changes until stopped by Ctrl-C", "--continuous")
                 .flag("only print the plan", "--dry-run")
                 .flag("continue the sequence numbers of sequential znodes (the default)", "--numbers")

@@ -2,6 +2,7 @@ package io.paddock.shell.command.provision;
 
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.Place;
+import io.paddock.shell.command.PlanDisplay;
 import io.paddock.shell.command.PlanWriter;
 import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.command.Subtree;
@@ -75,10 +76,14 @@ final class MirrorTarget {
     }
 
     private void write(Plan plan, DesiredTree desired) throws KeeperException, InterruptedException {
+        ProvisionOptions.refuseExposure(call, from, to, plan);
         Apply apply = writer.prepare(to.zooKeeper(), scope, plan, desired.revision());
         extra.addAll(plan.extra());
         if (!call.has("--continuous")) {
-            ProvisionOptions.announce(call, plan);
+            List<PlanDisplay.Side> sides = List.of(
+                    new PlanDisplay.Side(from.zooKeeper(), from.path()),
+                    new PlanDisplay.Side(to.zooKeeper(), to.path()));
+            ProvisionOptions.print(call, PlanDisplay.shown(call, plan, sides));
         } else if (!plan.isEmpty()) {
             printTotals(plan.withExtra(List.copyOf(extra)));
         }

@@ -2,6 +2,8 @@ package io.paddock.shell.command.provision;
 
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
+import io.paddock.shell.command.PlanDisplay;
+import io.paddock.shell.command.PlanWriter;
 import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
@@ -10,8 +12,9 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanText;
-import io.paddock.shell.provision.PublicPlan;
 import io.paddock.shell.provision.Scope;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 
@@ -19,16 +22,14 @@ import org.apache.zookeeper.KeeperException;
 public final class PlanCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
-        return SourcePlan.options(Syntax.named(
+        return PlanDisplay.options(PlanWriter.kindOption(SourcePlan.options(Syntax.named(
                                 "plan", "Prints what 'apply' would change. Exits with status 2 if there are changes.")
-                        .twoIsForDifferences("the plan has changes"))
+                        .twoIsForDifferences("the plan has changes"))))
                 .flag("plan for an apply that keeps no rollback file", "--no-backup")
                 .value("file", "save the plan, so that 'apply FILE' makes exactly these changes", "--out")
                 .value("text", "the revision that the saved plan records", "--revision")
                 .flag("print Markdown, for a pull request", "--markdown")
                 .value("user", "plan for an apply by this digest user, whom auth in an ACL stands for", "--as")
-                .flag("also print data that an ACL protects, but no secrets or password hashes", "--show-values")
-                .flag("also print password hashes, and data that an ACL protects", "--show-protected")
                 .example("plan config.yaml --root /app", "+ new, - removed, ~ changed")
                 .example("plan base.yaml --overlay prod.yaml --root /app --prune", "also lists the znodes to remove")
                 .example("plan config.yaml --root /app --out app.plan --markdown", "for a review");
@@ -58,18 +59,20 @@ public final class PlanCommand implements ShellCommand {
         print(call, scope, planned.plan(), review);
     }
 
-    private static void print(Invocation call, Scope scope, Plan plan, Review review) {
-        Plan shown = shown(call, plan, review);
+    private static void print(Invocation call, Scope scope, Plan plan, Review review)
+            throws KeeperException, InterruptedException {
+        List<String> notes = new ArrayList<>(review.notes());
+        Plan shown =
+                PlanDisplay.shown(call, plan, List.of(new PlanDisplay.Side(call.zooKeeper(), plan.root())), notes::add);
         if (call.has("--markdown")) {
-            PlanText.markdown(shown, scope.source(), review.warnings(), review.notes())
-                    .forEach(call.output()::line);
+            PlanText.markdown(shown, scope.source(), review.warnings(), notes).forEach(call.output()::line);
         } else if (call.output().isJson() && scope.isDeclared()) {
             call.output()
                     .json(PlanText.json(shown)
                             .and("warnings", Json.strings(review.warnings()))
-                            .and("notes", Json.strings(review.notes())));
+                            .and("notes", Json.strings(notes)));
         } else {
-            review.notes().forEach(note -> call.output().remark("Note: " + note));
+            notes.forEach(note -> call.output().remark("Note: " + note));
             ProvisionOptions.print(call, shown);
         }
         if (review.denial().isPresent()) {
@@ -78,12 +81,5 @@ public final class PlanCommand implements ShellCommand {
         if (!plan.isEmpty()) {
             throw ShellFailure.silent(ExitStatus.DIFFERENT);
         }
-    }
-
-    private static Plan shown(Invocation call, Plan plan, Review review) {
-        if (call.has("--show-protected")) {
-            return plan;
-        }
-        return review.isShowingValues() ? PublicPlan.withValues(plan) : PublicPlan.of(plan);
     }
 }

@@ -42,6 +42,7 @@ final class PlanFile {
             "--source",
             "--max-bytes",
             "--rename-from",
+            "--new-overlays",
             "--as",
             "--out");
 

@@ -5,7 +5,6 @@ import io.paddock.shell.command.PlanWriter;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.Apply;
-import io.paddock.shell.provision.Markers;
 import io.paddock.shell.provision.Permissions;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.Scope;
@@ -20,9 +19,8 @@ import org.apache.zookeeper.ZooKeeper;
  * What {@code plan} states before the changes. Reading is sufficient for it, because somebody else may apply the plan.
  *
  * @param denial the failure of an undeclared source without any login, whose pipeline has probably lost its credentials
- * @param isShowingValues whether the user wants protected data, and it is known which of that is no secret
  */
-record Review(Set<String> warnings, List<String> notes, Optional<ShellFailure> denial, boolean isShowingValues) {
+record Review(Set<String> warnings, List<String> notes, Optional<ShellFailure> denial) {
 
     /** Prints the warnings. Fails if an apply with all permissions would. */
     static Review of(Invocation call, Scope scope, Plan plan) throws KeeperException, InterruptedException {
@@ -61,17 +59,6 @@ record Review(Set<String> warnings, List<String> notes, Optional<ShellFailure> d
             lack.ifPresent(failure -> notes.add("this session cannot apply the plan (" + failure.getMessage()
                     + "); if the source has auth in an ACL, name the user who will with --as"));
         }
-        boolean isShowingValues = call.has("--show-values") && knowsAllSecrets(zooKeeper, scope, notes);
-        return new Review(writer.warnings(), notes, lack.filter(failure -> !isReviewer), isShowingValues);
-    }
-
-    /** The record of a surrounding subtree may list secrets in this one. */
-    private static boolean knowsAllSecrets(ZooKeeper zooKeeper, Scope scope, List<String> notes)
-            throws KeeperException, InterruptedException {
-        List<String> unreadable =
-                Markers.of(List.of()).andAbove(zooKeeper, scope.root()).unreadable();
-        unreadable.forEach(marker -> notes.add("--show-values shows no protected data, because this session may not"
-                + " read which of it " + marker + " lists as secrets"));
-        return unreadable.isEmpty();
+        return new Review(writer.warnings(), notes, lack.filter(failure -> !isReviewer));
     }
 }

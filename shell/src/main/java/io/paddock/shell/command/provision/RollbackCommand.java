@@ -5,6 +5,7 @@ import io.paddock.shell.command.PlanWriter;
 import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
+import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.Apply;
@@ -33,7 +34,7 @@ public final class RollbackCommand implements ShellCommand {
                 .flag(ProvisionOptions.NO_NUMBERS, "--no-numbers")
                 .flag("only print the plan", "--dry-run")
                 .argument("backup", "the file that 'apply' or 'restore' wrote")
-                .example("rollback paddock-backup-20260101-120000-000.json", "prints the plan, and asks first");
+                .example("rollback before.json", "prints the plan, and asks first");
     }
 
     @Override
@@ -95,7 +96,8 @@ public final class RollbackCommand implements ShellCommand {
             boolean isAddressOfUse = !binding.servers().isEmpty()
                     && binding.profile().isEmpty()
                     && !call.session().isOn(binding.servers());
-            String remedy = isAddressOfUse ? "with -s " + binding.servers() : "to that ensemble";
+            String remedy =
+                    isAddressOfUse ? "with -s " + CommandLineText.quoted(binding.servers()) : "to that ensemble";
             throw ShellFailure.refused("The rollback file is from " + mismatch.get() + ": connect " + remedy
                     + ", or roll back on these servers with --here");
         }

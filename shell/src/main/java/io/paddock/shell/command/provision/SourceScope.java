@@ -26,6 +26,12 @@ final class SourceScope {
         }
         refuseContradiction(file, "the root", declared.root(), "--root", typed.map(call::absolute));
         refuseContradiction(file, "the name", declared.name(), "--source", call.value("--source"));
+        refuseContradiction(
+                file,
+                "the record",
+                declared.record(),
+                "--record",
+                call.value("--record").map(call::absolute));
         String root = declared.root().isEmpty() ? call.absolute(typed.orElse("/")) : declared.root();
         // A path such as /app/.. leads to the top without naming it.
         boolean isNamed = !root.equals("/") || !declared.root().isEmpty() || typed.equals(Optional.of("/"));
@@ -33,10 +39,16 @@ final class SourceScope {
             throw ShellFailure.usage(file + " declares no root; add one to its $source, or name its overlay or --root");
         }
         ProvisionOptions.useProfile(call, declared.profile(), file);
-        Scope named = ProvisionOptions.scope(
-                call, root, declared.name().isEmpty() ? ProvisionOptions.nameOf(file) : declared.name());
-        Scope scope = named.withSource(
-                named.source(), origin(call, file).with(layers(call, file, source.hasNameOfBase()), declared));
+        boolean hasFile = !file.equals("-") && !SourceReader.isDescriptor(file);
+        String unnamed = hasFile ? absolute(file).toString() : "standard input";
+        Scope named = ProvisionOptions.scope(call, root, declared.name().isEmpty() ? unnamed : declared.name());
+        Origin origin = new Origin(
+                call.values("--overlay").stream().map(ProvisionOptions::nameOf).toList(),
+                layers(call, file, source.hasNameOfBase()),
+                declared,
+                !hasFile && declared.name().isEmpty() && !call.has("--source"));
+        Scope scope = (declared.record().isEmpty() ? named : named.withMarker(declared.record()))
+                .withSource(named.source(), origin);
         if (isNamed) {
             return scope;
         }
@@ -53,16 +65,6 @@ final class SourceScope {
             throw ShellFailure.usage(file + " declares " + what + " " + declared + ", but " + option + " is "
                     + typed.get() + "; nothing was changed. Leave out " + option + ", or override it in an overlay");
         }
-    }
-
-    /** A declared source records its position too, which keeps undeclared files with its name out. */
-    private static Origin origin(Invocation call, String file) {
-        List<String> overlays =
-                call.values("--overlay").stream().map(ProvisionOptions::nameOf).toList();
-        if (call.has("--source") || SourceReader.isStream(file)) {
-            return new Origin("", "", false, overlays, absolute(file).toString());
-        }
-        return Origin.of(Path.of(file), overlays);
     }
 
     /** The paths begin at the source, so that they are the same in every checkout and working directory. */

@@ -203,6 +203,33 @@ final class AccessRulesTest {
     }
 
     @Test
+    void rulesProtectSecretsAndKeepValuesOutOfPlans() throws Exception {
+        use(RULES + rule("kim", "/vault") + "world:anyone /vault/public r\n");
+        Path source = Files.writeString(
+                directory.resolve("vault.yaml"), "key: {$data: hunter2, $sensitive: true}\npay: salary\n");
+        String plan = directory.resolve("vault.plan").toString();
+        String apply = "apply " + source + " --yes --no-backup --root ";
+
+        assertThat(shell("kim", "-c", apply + "/vault/public")).contains("everybody could read the secret");
+        assertThat(shell("kim", "plan", source.toString(), "--root", "/vault", "--out", plan))
+                .contains("+ /vault/pay (secret)")
+                .doesNotContain("Warning");
+        assertThat(Files.readString(Path.of(plan))).doesNotContain("c2FsYXJ5");
+        assertThat(shell("kim", "apply", plan, "--no-backup")).contains("Applied");
+        assertThat(shell("kim", "-c", "create /vault/public news; diff /vault/public /vault/pay"))
+                .contains("1 different")
+                .doesNotContain("salary");
+        assertThat(shell("kim", "diff", "/vault/public", "/vault/pay", "--show-values"))
+                .contains("salary");
+        assertThat(shell("kim", "mirror", "/vault/public", "/vault/public-not", "--dry-run"))
+                .contains("+ /vault/public-not (secret)");
+        for (String copy : List.of("cp", "mirror")) {
+            assertThat(shell("kim", copy, "/vault/key", "/vault/public/key"))
+                    .contains("Only access rules protect the secret /vault/key");
+        }
+    }
+
+    @Test
     void aTenantWithoutALoginCreatesItsRootWithAnAclThatExcludesIt() throws Exception {
         use(RULES + "ip:127.0.0.1 /tenants/local cdrwa\n");
         Path source = Files.writeString(directory.resolve("local.yaml"), "$subtreeAcl: \"world:anyone:r\"\na: 1\n");

@@ -108,7 +108,7 @@ final class SharedPlansTest {
                 .replace(ofConsole, "");
 
         if (sections.containsKey("plan")) {
-            String printed = shell.run(PLANNED::contains, "-c", apply + " --dry-run");
+            String printed = shell.run(PLANNED::contains, "-c", apply + " --dry-run --show-protected");
             assertThat(steps(printed.replace(ofShell, ""))).as(printed).isEqualTo(steps(sections.get("plan")));
             shell.run("-c", apply);
         } else {

@@ -22,7 +22,10 @@ final class CopyWithoutTtlTest {
                 LocalEnsemble.start(EnsembleSettings.of(kind, 1).embedded())) {
             EmbeddedShell shell = new EmbeddedShell(ensemble.connectString(), AwkwardTrees.LOGIN);
 
-            String printed = shell.run("-c", "apply " + file + " --root /app --yes --no-backup; ls /app");
+            String apply = "apply " + file + " --root /app --yes --no-backup";
+            assertThat(shell.run(status -> status == 1, "-c", apply)).contains("--allow-persistent");
+
+            String printed = shell.run("-c", apply + " --allow-persistent; ls /app");
 
             assertThat(printed)
                     .contains("/app/lease becomes persistent", "lease, locks]")

@@ -329,7 +329,9 @@ final class RestoreTest {
 
     @Test
     void aProvisionedSubtreeReturnsWithItsOwnMarkerAndItsSecretsStayHidden() throws Exception {
-        Path source = Files.writeString(directory.resolve("app.yaml"), "db: {key: {$data: hunter2, $sensitive: true}}");
+        Path source = Files.writeString(
+                directory.resolve("app.yaml"),
+                "db: {key: {$data: hunter2, $sensitive: true, $acl: 'world:anyone:cdrwa'}}");
         run("apply " + source + " --root /owned --yes --no-backup");
         String marker = run("get /owned/.provisioned");
         String zxid = now();
