@@ -8,6 +8,14 @@ public interface PeerGuard {
     /** Rejects nothing. */
     PeerGuard OPEN = new PeerGuard() {};
 
+    /** Why a server whose release is too old is refused, and what to do. */
+    String OUTDATED = "it runs a release before 0.7.0. Stop that server, and start it with this release";
+
+    /** Returns whether a server is known to run a release that is too old. No request goes to it or is taken from it. */
+    default boolean isOutdated(int peer) {
+        return false;
+    }
+
     /** Returns whether this server accepts entries and snapshots from this leader. */
     default boolean mayFollow(int leader) {
         return true;

@@ -48,7 +48,7 @@ class PeerPortTest {
                 ask(out, 7, NO_ID);
 
                 DataInputStream in = new DataInputStream(socket.getInputStream());
-                byte[] reason = new byte[in.readInt() - HEADER_BYTES];
+                byte[] reason = new byte[PlayedFrames.readLength(in) - HEADER_BYTES];
                 assertThat(in.readByte()).isEqualTo((byte) FAILED);
                 assertThat(in.readLong())
                         .as("the first answer is that to the second question")
@@ -151,13 +151,13 @@ class PeerPortTest {
     }
 
     private static AppendEntriesReplyProto answer(DataInputStream in) throws IOException {
-        byte[] frame = in.readNBytes(in.readInt());
+        byte[] frame = in.readNBytes(PlayedFrames.readLength(in));
         assertThat(frame[0]).as(new String(frame, StandardCharsets.ISO_8859_1)).isEqualTo((byte) APPEND);
         return AppendEntriesReplyProto.parseFrom(ByteString.copyFrom(frame, HEADER_BYTES, frame.length - HEADER_BYTES));
     }
 
     private static byte answerKind(DataInputStream in) throws IOException {
-        int length = in.readInt();
+        int length = PlayedFrames.readLength(in);
         byte kind = in.readByte();
         in.readNBytes(length - 1);
         return kind;
@@ -177,11 +177,6 @@ class PeerPortTest {
 
     private static void send(DataOutputStream out, long callId, AppendEntriesRequestProto.Builder request)
             throws IOException {
-        byte[] body = request.build().toByteArray();
-        out.writeInt(HEADER_BYTES + body.length);
-        out.writeByte(APPEND);
-        out.writeLong(callId);
-        out.write(body);
-        out.flush();
+        PlayedFrames.write(out, APPEND, callId, request.build().toByteArray());
     }
 }

@@ -21,7 +21,6 @@ import io.paddock.ratis.thirdparty.com.google.protobuf.MessageLite;
 import io.paddock.ratis.util.ProtoUtils;
 import java.io.Closeable;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -271,13 +270,9 @@ final class PlayedLeader implements Closeable {
         }
         try {
             socket.setSoTimeout(timeoutMs);
-            DataOutputStream out = new DataOutputStream(socket.getOutputStream());
-            out.writeInt(HEADER_BYTES + question.getSerializedSize());
-            out.writeByte(kind);
-            out.writeLong(++calls);
-            out.write(question.toByteArray());
+            PlayedFrames.write(socket.getOutputStream(), kind, ++calls, question.toByteArray());
             DataInputStream in = new DataInputStream(socket.getInputStream());
-            int length = in.readInt();
+            int length = PlayedFrames.readLength(in);
             int answerKind = in.readByte();
             in.readLong();
             byte[] body = in.readNBytes(length - HEADER_BYTES);

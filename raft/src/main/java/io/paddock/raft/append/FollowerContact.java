@@ -1,8 +1,6 @@
 package io.paddock.raft.append;
 
 import io.paddock.raft.transport.Receipt;
-import io.paddock.ratis.server.raftlog.RaftLog;
-import java.util.Optional;
 
 /**
  * Dates the {@link Confirmations} of one follower by the leader's clock. A heartbeat arrives after it was sent, and after
@@ -39,16 +37,11 @@ final class FollowerContact {
         confirmations.add(follower, arrivedNanos, applied);
     }
 
-    /** Called while heartbeats wait behind a large request. The receipt of an earlier release counts as new. */
-    void received(Optional<Receipt> receipt, long nowNanos) {
+    /** Called while heartbeats wait behind a large request. */
+    void received(Receipt receipt, long nowNanos) {
         Heartbeat heartbeat = last;
-        if (receipt.isEmpty()) {
-            confirmations.add(follower, nowNanos, RaftLog.INVALID_LOG_INDEX);
-        } else if (receipt.get().callId() == heartbeat.callId()) {
-            confirmations.add(
-                    follower,
-                    heartbeat.plus(receipt.get().elapsedNanos(), nowNanos),
-                    receipt.get().applied());
+        if (receipt.callId() == heartbeat.callId()) {
+            confirmations.add(follower, heartbeat.plus(receipt.elapsedNanos(), nowNanos), receipt.applied());
         }
     }
 }

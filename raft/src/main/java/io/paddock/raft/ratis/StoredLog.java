@@ -15,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -78,12 +77,6 @@ public record StoredLog(Path directory) {
     /** Returns the last membership that this server has applied; empty if it has none. */
     public List<RaftMember> members() throws IOException {
         return RatisTypes.members(new MetadataFiles(directory).members().getConfigurationEntry());
-    }
-
-    /** Returns whether that membership has these voters, and is not in the middle of a change. */
-    public boolean hasVoters(Set<Integer> voters) throws IOException {
-        return new MetadataFiles(directory).members().getConfigurationEntry().getOldPeersCount() == 0
-                && RaftMember.voters(members()).equals(voters);
     }
 
     /** Returns whether the log has the last entry of a snapshot, or begins right after it. */

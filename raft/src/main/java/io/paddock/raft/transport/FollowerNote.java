@@ -12,10 +12,10 @@ import java.util.List;
  */
 public record FollowerNote(int priority, long fsyncMs, long applied) {
 
-    /** The priority of a server that should not lead. Earlier releases report 0, and treat both alike. */
+    /** The priority of a server that should not lead. */
     public static final int UNFIT = -1;
 
-    /** Stands for a number that a follower of an earlier release does not report. */
+    /** Stands for a number that a follower has not reported yet. */
     public static final long UNKNOWN = -1;
 
     /** For a follower that has reported nothing. */
@@ -37,9 +37,8 @@ public record FollowerNote(int priority, long fsyncMs, long applied) {
     /** Returns the note of a reply. */
     public static FollowerNote in(AppendEntriesReplyProto reply) {
         List<Long> numbers = ExtraField.in(reply);
-        return new FollowerNote(
-                numbers.isEmpty() ? 0 : numbers.get(0).intValue(),
-                numbers.size() < 2 ? UNKNOWN : numbers.get(1),
-                numbers.size() < 3 ? UNKNOWN : numbers.get(2) - 1);
+        return numbers.size() < 3
+                ? NONE
+                : new FollowerNote(numbers.get(0).intValue(), numbers.get(1), numbers.get(2) - 1);
     }
 }

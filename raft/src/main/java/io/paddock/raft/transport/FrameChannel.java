@@ -2,6 +2,7 @@ package io.paddock.raft.transport;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.raft.AuthenticationExchange;
+import io.paddock.raft.PeerGuard;
 import io.paddock.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import io.paddock.ratis.thirdparty.com.google.protobuf.MessageLite;
 import java.io.BufferedInputStream;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends and receives frames on a socket. Sending is thread-safe, receiving is not.
  *
- * <p>A <i>checksum frame</i> precedes each frame, with its length and its CRC. Earlier releases ignore it.
+ * <p>A <i>checksum frame</i> precedes each frame, with its length and its CRC.
  */
 final class FrameChannel implements Closeable {
 
@@ -59,12 +60,6 @@ final class FrameChannel implements Closeable {
     private final FrameChecksum sent = new FrameChecksum();
 
     private final FrameChecksum received = new FrameChecksum();
-
-    /** Set by the first checksum frame. */
-    private boolean requiresChecksums;
-
-    /** An earlier release gets none once it has sent a frame, because 0.4.0 would take one in a reply for a receipt. */
-    private volatile boolean sendsChecksums = true;
 
     /** The longest body that may be allocated before it has arrived. A stranger must send as much to raise it. */
     private int provenBytes = BUFFER_BYTES;
@@ -119,11 +114,9 @@ final class FrameChannel implements Closeable {
     @GuardedBy("sending")
     private void begin(Frame.Kind kind, long callId, int length, int checksum) throws IOException {
         checks.lazySet(0);
-        if (sendsChecksums) {
-            writeHeader(Frame.Kind.FAILED, Frame.NO_ANSWER, CHECKSUM_BODY_BYTES);
-            out.writeFixed32NoTag(Integer.reverseBytes(Frame.HEADER_BYTES + length));
-            out.writeFixed32NoTag(Integer.reverseBytes(checksum));
-        }
+        writeHeader(Frame.Kind.FAILED, Frame.NO_ANSWER, CHECKSUM_BODY_BYTES);
+        out.writeFixed32NoTag(Integer.reverseBytes(Frame.HEADER_BYTES + length));
+        out.writeFixed32NoTag(Integer.reverseBytes(checksum));
         writeHeader(kind, callId, length);
     }
 
@@ -208,20 +201,14 @@ final class FrameChannel implements Closeable {
         int length = bodyLength(in.readInt());
         Frame.Kind kind = Frame.Kind.of(in.readByte());
         long callId = in.readLong();
-        if (kind == Frame.Kind.FAILED && callId == Frame.NO_ANSWER) {
-            requireSound(length == CHECKSUM_BODY_BYTES);
-            return receiveChecked(progress);
+        if (kind != Frame.Kind.FAILED || callId != Frame.NO_ANSWER) {
+            throw new IOException("a frame has no checksum, so it is corrupt, or " + PeerGuard.OUTDATED);
         }
-        requireSound(!requiresChecksums);
-        sendsChecksums = false;
-        return new Frame(kind, callId, readBody(length, progress));
+        requireSound(length == CHECKSUM_BODY_BYTES);
+        return receiveChecked(progress);
     }
 
     private Frame receiveChecked(Progress progress) throws IOException {
-        if (!requiresChecksums) {
-            requiresChecksums = true;
-            sendsChecksums = true;
-        }
         int length = in.readInt();
         int checksum = in.readInt();
         // A wrong length could make this server wait for a long time.

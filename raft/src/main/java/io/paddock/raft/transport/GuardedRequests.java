@@ -23,7 +23,7 @@ record GuardedRequests(PeerGuard guard) {
 
     CommitNotice commit(Frame frame) throws IOException {
         CommitNotice notice = CommitNotice.decode(frame.body());
-        checkLeader(notice.leader());
+        checkLeader(supported(notice.leader()));
         checkClusterId(frame);
         return notice;
     }
@@ -78,7 +78,14 @@ record GuardedRequests(PeerGuard guard) {
         return parser.parseFrom(body, skipped, body.length - skipped);
     }
 
-    private static int sender(RaftRpcRequestProto request) {
-        return Integer.parseInt(request.getRequestorId().toStringUtf8());
+    private int sender(RaftRpcRequestProto request) throws IOException {
+        return supported(Integer.parseInt(request.getRequestorId().toStringUtf8()));
+    }
+
+    private int supported(int sender) throws IOException {
+        if (guard.isOutdated(sender)) {
+            throw new IOException("server " + sender + " is refused, because " + PeerGuard.OUTDATED);
+        }
+        return sender;
     }
 }

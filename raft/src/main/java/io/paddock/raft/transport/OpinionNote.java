@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The addition of a voter to its reply to the question whether the leader has failed.
  *
- * @param hasWorkingLeader whether it leads, or follows a leader that answers. Earlier releases never report it
+ * @param hasWorkingLeader whether it leads, or follows a leader that answers
  */
 public record OpinionNote(boolean hasWorkingLeader) {
 

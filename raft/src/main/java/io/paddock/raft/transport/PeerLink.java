@@ -9,13 +9,13 @@ import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -55,7 +55,8 @@ public final class PeerLink implements Closeable {
     private volatile boolean isClosed;
     private volatile boolean isRefused;
     private volatile LongSupplier clusterId = PeerGuard.OPEN::clusterId;
-    private volatile Consumer<Optional<Receipt>> receiptListener = receipt -> {};
+    private volatile BooleanSupplier isOutdated = () -> false;
+    private volatile Consumer<Receipt> receiptListener = receipt -> {};
     private volatile Consumer<ReadIndex.Question> readListener = question -> {};
 
     /** Hears what became of a question: one of the two, once. Runs in the thread that reads the connection, or in one that found it broken. */
@@ -110,8 +111,14 @@ public final class PeerLink implements Closeable {
         return this;
     }
 
+    /** From now on, nothing is sent while the other server is known to be outdated. Returns this link. */
+    PeerLink refusingWhile(BooleanSupplier isPeerOutdated) {
+        isOutdated = isPeerOutdated;
+        return this;
+    }
+
     /** From now on, the reading thread calls the listener when the other server has received a part of a request. */
-    public void onReceipt(Consumer<Optional<Receipt>> listener) {
+    public void onReceipt(Consumer<Receipt> listener) {
         receiptListener = listener;
     }
 
@@ -170,6 +177,9 @@ public final class PeerLink implements Closeable {
     }
 
     private Connection connected() throws IOException {
+        if (isOutdated.getAsBoolean()) {
+            throw new IOException("server " + name + " is refused, because " + PeerGuard.OUTDATED);
+        }
         Connection connection = current;
         if (connection == null || !connection.isOpen) {
             throw new IOException("there is no connection to " + name);
@@ -332,7 +342,7 @@ public final class PeerLink implements Closeable {
                 return;
             }
             if (frame.callId() == Frame.NO_ANSWER) {
-                receiptListener.accept(Receipt.decode(frame.body()));
+                Receipt.decode(frame.body()).ifPresent(receiptListener);
                 return;
             }
             Waiting question = waiting.remove(frame.callId());

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The body of a {@link Receipts receipt}: three numbers of 8 bytes. Earlier releases send none, and ignore it.
+ * The body of a {@link Receipts receipt}: three numbers of 8 bytes.
  *
  * @param callId that of the last heartbeat on the connection
  * @param elapsedNanos the time from its arrival until the follower checked the term again

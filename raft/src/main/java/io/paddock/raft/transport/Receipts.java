@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>As long as bytes arrive, the follower repeats the connection's last heartbeat to itself, without its log
  * positions. Raft permits duplicates, and checks the term as usual. If the sender still leads, it gets a {@link Receipt}: a
- * reply with the number 0, which acknowledges no entry. Earlier releases ignore it, but keep the connection.
+ * reply with the number 0, which acknowledges no entry.
  */
 final class Receipts implements FrameChannel.Progress {
 

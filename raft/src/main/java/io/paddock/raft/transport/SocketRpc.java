@@ -114,8 +114,10 @@ public final class SocketRpc implements RaftServerRpc {
     }
 
     private PeerLink link(RaftPeerId peer, String address) {
+        int id = Integer.parseInt(peer.toString());
         return new PeerLink(peer.toString(), address, sockets, answerMs, bodyBytesMax)
-                .sending(() -> handlers.guard().clusterId());
+                .sending(() -> handlers.guard().clusterId())
+                .refusingWhile(() -> handlers.guard().isOutdated(id));
     }
 
     @Override

@@ -33,8 +33,8 @@ final class ConfirmationsTest {
     void aReceiptCountsFromItsHeartbeatHoweverLateItArrives() {
         second.answered(7, 100 * MS, 0, 0, 1_000 * MS);
 
-        second.received(Optional.of(new Receipt(7, 2_000 * MS, 0)), 9_000 * MS);
-        second.received(Optional.of(new Receipt(6, 5_000 * MS, 0)), 9_000 * MS);
+        second.received(new Receipt(7, 2_000 * MS, 0), 9_000 * MS);
+        second.received(new Receipt(6, 5_000 * MS, 0), 9_000 * MS);
 
         assertThat(ageAt(9_000, 1, 3)).contains(6_902L);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
+import io.paddock.raft.PlayedFrames;
 import io.paddock.raft.Wait;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -12,7 +13,6 @@ import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import io.paddock.ratis.thirdparty.com.google.protobuf.ByteString;
 import io.paddock.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import java.io.Closeable;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -186,11 +186,7 @@ final class BlockedTlsWriterTest {
                 .setServerRequest(RaftRpcRequestProto.newBuilder().setRequestorId(ByteString.copyFromUtf8("2")))
                 .build()
                 .toByteArray();
-        DataOutputStream out = new DataOutputStream(secure.getOutputStream());
-        out.writeInt(Frame.HEADER_BYTES + vote.length);
-        out.writeByte(Frame.Kind.VOTE.code());
-        out.writeLong(1);
-        out.write(vote);
+        PlayedFrames.write(secure.getOutputStream(), Frame.Kind.VOTE.code(), 1, vote);
         assertThat(secure.getInputStream().readNBytes(READ_BYTES)).hasSize(READ_BYTES);
     }
 

@@ -56,14 +56,6 @@ final class ExtraFieldTest {
     }
 
     @Test
-    void theNoteOfAFollowerOfAnEarlierReleaseHasNoFsyncTime() throws IOException {
-        byte[] golden = HexFormat.of().parseHex("c83e05");
-
-        assertThat(FollowerNote.in(AppendEntriesReplyProto.parseFrom(golden)))
-                .isEqualTo(new FollowerNote(5, FollowerNote.UNKNOWN, FollowerNote.UNKNOWN));
-    }
-
-    @Test
     void theNoteOfAnUnfitFollowerHasFixedBytes() throws IOException {
         byte[] golden = HexFormat.of().parseHex("c83effffffffffffffffff01c83e07c83e00c83e09");
         FollowerNote note = new FollowerNote(FollowerNote.UNFIT, 7, -1);

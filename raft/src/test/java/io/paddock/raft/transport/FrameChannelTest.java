@@ -10,8 +10,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class FrameChannelTest {
 
@@ -22,15 +20,21 @@ final class FrameChannelTest {
         void use(FrameChannel channel) throws IOException;
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {PLAIN, CHECKED})
-    void aReplyHasAChecksumIfTheRequestHasOne(String request) throws IOException {
-        byte[] reply = exchange(HexFormat.of().parseHex(request), channel -> {
+    @Test
+    void aFrameWithoutAChecksumIsRefusedWithTheRemedy() throws IOException {
+        exchange(
+                HexFormat.of().parseHex(PLAIN),
+                channel -> assertThatThrownBy(channel::receive).hasMessageContaining("start it with this release"));
+    }
+
+    @Test
+    void aFrameHasFixedBytes() throws IOException {
+        byte[] reply = exchange(HexFormat.of().parseHex(CHECKED), channel -> {
             Frame frame = channel.receive();
             channel.send(frame.kind(), frame.callId(), frame.body());
         });
 
-        assertThat(HexFormat.of().formatHex(reply)).isEqualTo(request);
+        assertThat(HexFormat.of().formatHex(reply)).isEqualTo(CHECKED);
     }
 
     @Test

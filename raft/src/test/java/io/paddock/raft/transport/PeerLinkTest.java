@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.raft.PeerAuthentication;
+import io.paddock.raft.PlayedFrames;
 import io.paddock.raft.Wait;
 import io.paddock.ratis.proto.RaftProtos.TermIndexProto;
 import java.io.DataInputStream;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -187,6 +189,20 @@ class PeerLinkTest {
     }
 
     @Test
+    void nothingIsSentWhileThePeerIsOutdated() throws IOException {
+        AtomicBoolean isOutdated = new AtomicBoolean(true);
+        link.refusingWhile(isOutdated::get);
+        Heard heard = new Heard();
+
+        assertThatThrownBy(() -> ask(Frame.Kind.APPEND, QUESTION, heard)).hasMessageContaining("before 0.7.0");
+        isOutdated.set(false);
+        ask(Frame.Kind.VOTE, QUESTION, heard);
+
+        DataInputStream in = new DataInputStream(accept().getInputStream());
+        assertThat(in.readNBytes(PlayedFrames.readLength(in))[0]).isEqualTo(Frame.Kind.VOTE.code());
+    }
+
+    @Test
     void aRequestToAnUnreachablePeerFailsAtOnce() throws IOException {
         listener.close();
         assertThatThrownBy(() -> ask(Frame.Kind.APPEND, QUESTION, new Heard()))
@@ -217,11 +233,6 @@ class PeerLinkTest {
     }
 
     private static void answer(DataOutputStream out, Frame.Kind kind, long callId, String text) throws IOException {
-        byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        out.writeInt(9 + body.length);
-        out.writeByte(kind.code());
-        out.writeLong(callId);
-        out.write(body);
-        out.flush();
+        PlayedFrames.write(out, kind.code(), callId, text.getBytes(StandardCharsets.UTF_8));
     }
 }

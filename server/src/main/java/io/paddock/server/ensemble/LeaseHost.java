@@ -1,20 +1,17 @@
 package io.paddock.server.ensemble;
 
-import io.paddock.command.FormatFeature;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.ensemble.lease.LeaseKeeper;
 import io.paddock.server.ensemble.lease.ServerTicks;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.protocol.LeaseRequest;
-import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.protocol.SessionReport.Heard;
 import io.paddock.server.process.LoopPulse;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.session.Session;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -51,11 +48,6 @@ record LeaseHost(
     }
 
     @Override
-    public boolean leaderTakesSilences() {
-        return peers.leaderTakesSilences();
-    }
-
-    @Override
     public List<Heard> takeHeard(OptionalLong stoppedNanos) {
         return published.takeHeard(stoppedNanos).stream()
                 .map(client -> new Heard(client.sessionId(), client.owner().connection()))
@@ -74,27 +66,8 @@ record LeaseHost(
     }
 
     @Override
-    public boolean hasLeases() {
-        return FormatFeature.LEASES.isIn(published.machine().format());
-    }
-
-    @Override
     public void request(LeaseRequest request) {
         peers.request(request);
-    }
-
-    @Override
-    public void report(SessionReport report) {
-        peers.report(report);
-    }
-
-    @Override
-    public OptionalLong leaderSilentMs() {
-        OptionalInt leader = raft.leader();
-        long ofPeerPort = leader.isPresent() ? peers.leaderSilentMs(leader.getAsInt()) : Long.MAX_VALUE;
-        return ofPeerPort == Long.MAX_VALUE || !raft.isCurrent()
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(ofPeerPort, raft.status().leaderSilentMs()));
     }
 
     @Override

@@ -25,7 +25,6 @@ import io.paddock.server.ensemble.protocol.Question;
 import io.paddock.server.ensemble.protocol.Release;
 import io.paddock.server.ensemble.protocol.Responder;
 import io.paddock.server.ensemble.protocol.ServerStats;
-import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.reconfig.ReconfigCoordinator;
 import io.paddock.server.ensemble.replica.LeaderContact;
 import io.paddock.server.ensemble.replica.Leadership;
@@ -133,11 +132,6 @@ public final class PeerRequestHandler implements PeerHandler {
         }
         parts.get().batcher().move();
         return true;
-    }
-
-    @Override
-    public void onSessionReport(int server, SessionReport report) {
-        parts.ifPresent(open -> open.leases().reported(server, report));
     }
 
     @Override

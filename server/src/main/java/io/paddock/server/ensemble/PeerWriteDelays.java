@@ -70,7 +70,7 @@ public final class PeerWriteDelays implements EnsembleDelay {
         return Math.round(published.store().delayMsPerByte() * TO_NANOS_PER_KB);
     }
 
-    /** Returns nothing for a server that cannot acknowledge writes. An earlier release reports no delay. */
+    /** Returns nothing for a server that cannot acknowledge writes. */
     private static OptionalLong delayIn(PeerStatus status) {
         return status.report().filter(PeerReport::isIntact).isPresent()
                 ? OptionalLong.of(status.stats().get(Stat.WRITE_DELAY_NANOS).orElse(0))

@@ -18,12 +18,8 @@ import java.util.TreeSet;
  * @param others the status of each other server that has answered, by id
  */
 record StopCheck(int self, Map<Integer, PeerStatus> others) {
-    /**
-     * Returns why this server is still needed. Another server must lead, which proves that it reaches its followers.
-     *
-     * @param voters as this server knows them, for a leader of an earlier release that does not report them
-     */
-    Optional<String> obstacle(Voters voters) {
+    /** Returns why this server is still needed. Another server must lead, which proves that it reaches its followers. */
+    Optional<String> obstacle() {
         Optional<PeerStatus> leader = leader();
         if (leader.isEmpty()) {
             return Optional.of("no other server leads");
@@ -31,12 +27,9 @@ record StopCheck(int self, Map<Integer, PeerStatus> others) {
         if (leader.get().changesMembers()) {
             return Optional.of("the leader is changing the members");
         }
-        PeerReport report = leader.get().report().orElseThrow();
-        Voters ofLeader = leader.get()
-                .answer()
-                .map(answer -> answer.report().membership().quorum().current())
-                .orElseGet(() -> Voters.of(report.voters()));
-        return shortage(ofLeader.ids().isEmpty() ? voters : ofLeader, report.term());
+        Quorum quorum =
+                leader.get().answer().orElseThrow().report().membership().quorum();
+        return shortage(quorum.current(), leader.get().term());
     }
 
     private Optional<PeerStatus> leader() {

@@ -89,10 +89,10 @@ final class StopWait {
         if (leadership.role() == Leadership.ServingRole.ALONE && isUseless(check, voters)) {
             return Optional.empty();
         }
-        return check.obstacle(voters).or(() -> {
+        return check.obstacle().or(() -> {
             intent = Intent.LEAVING;
             // A silent server would prolong the time in which the others count this one as gone.
-            Optional<String> obstacle = ask(check.others().keySet()).obstacle(voters);
+            Optional<String> obstacle = ask(check.others().keySet()).obstacle();
             intent = obstacle.isPresent() ? Intent.WAITING : Intent.LEAVING;
             return obstacle;
         });

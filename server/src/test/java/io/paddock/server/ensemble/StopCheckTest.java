@@ -3,6 +3,12 @@ package io.paddock.server.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.quorum.Voters;
+import io.paddock.raft.LogMembership;
+import io.paddock.raft.LogPosition;
+import io.paddock.raft.Quorum;
+import io.paddock.server.ensemble.admission.PeerAnswer;
+import io.paddock.server.ensemble.admission.Phase;
+import io.paddock.server.ensemble.admission.ServerReport;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Presence;
@@ -26,7 +32,6 @@ class StopCheckTest {
     @CsvSource(delimiter = '|', textBlock = """
             leader follower                          |
             leader,waiting follower,waiting          |
-            leader,old follower,old                  |
             leader follower follower silent          |
             leader,without1                          |
             leader silent                            | servers [3] are not ready, or stop first
@@ -40,7 +45,7 @@ class StopCheckTest {
             leader,changing,without1                 | the leader is changing the members
             """)
     void aServerMayStopOnlyIfAMajorityRemainsUnderAnotherLeader(String others, String obstacle) {
-        assertThat(check(others).obstacle(voters(others)).orElse(null)).isEqualTo(obstacle);
+        assertThat(check(others).obstacle().orElse(null)).isEqualTo(obstacle);
     }
 
     @Test
@@ -87,14 +92,13 @@ class StopCheckTest {
     }
 
     private static PeerStatus status(String word, Set<Integer> voters) {
-        boolean isOld = word.contains("old");
         PeerReport report = new PeerReport(
                 word.startsWith("leader") ? PeerReport.Phase.LEADING : PeerReport.Phase.RUNNING,
                 false,
                 false,
                 true,
                 word.contains("earlierTerm") ? TERM - 1 : TERM,
-                isOld ? Set.of() : voters,
+                voters,
                 0);
         Presence.Intent stop = word.contains("leaving") ? Presence.Intent.LEAVING : Presence.Intent.STAYING;
         Presence presence = new Presence(
@@ -109,8 +113,25 @@ class StopCheckTest {
                 ServerStats.NONE,
                 Map.of(),
                 OptionalLong.empty(),
-                isOld ? Optional.empty() : Optional.of(presence),
+                Optional.of(presence),
                 Optional.empty(),
-                Optional.empty());
+                Optional.of(answer(voters)));
+    }
+
+    private static PeerAnswer answer(Set<Integer> voters) {
+        ServerReport report = new ServerReport(
+                0,
+                Phase.MEMBER,
+                ServerReport.Service.SERVING,
+                ServerReport.Copy.LOG,
+                LogPosition.START,
+                TERM,
+                false,
+                new LogMembership(List.of(), Quorum.majorityOf(voters), LogPosition.START),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false);
+        return new PeerAnswer(report, 1, 0, 0, false, "");
     }
 }

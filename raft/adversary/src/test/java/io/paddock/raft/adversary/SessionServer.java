@@ -9,7 +9,6 @@ import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.ensemble.lease.LeaseRule.Standing;
 import io.paddock.server.ensemble.lease.SessionClock;
 import io.paddock.server.ensemble.protocol.LeaseRequest;
-import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.protocol.SessionReport.Heard;
 import io.paddock.server.process.LoopPulse;
 import io.paddock.session.Owner;
@@ -308,12 +307,6 @@ final class SessionServer implements LeaseKeeper.Host {
         return pulse.stoppedAt(System.nanoTime());
     }
 
-    /** In some runs with random faults, every other leader gets the reports that an earlier release would. */
-    @Override
-    public boolean leaderTakesSilences() {
-        return server.plan().hasOutages() || server.plan().seed() % 3 != 0 || leader.orElse(0) % 2 == 0;
-    }
-
     @Override
     public List<Heard> takeHeard(OptionalLong stoppedNanos) {
         List<Heard> taken = List.copyOf(heard);
@@ -329,21 +322,6 @@ final class SessionServer implements LeaseKeeper.Host {
     @Override
     public boolean announceTick() {
         return true;
-    }
-
-    @Override
-    public boolean hasLeases() {
-        return true;
-    }
-
-    @Override
-    public void report(SessionReport report) {
-        throw new IllegalStateException("the ensemble has leases");
-    }
-
-    @Override
-    public OptionalLong leaderSilentMs() {
-        return OptionalLong.empty();
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.paddock.clients.SessionClient;
 import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.ensemble.peer.PeerChannel;
-import io.paddock.server.ensemble.protocol.ListClients;
 import io.paddock.server.ensemble.protocol.ListConnections;
 import io.paddock.server.ensemble.protocol.OperatorQuestion;
 import io.paddock.server.ensemble.protocol.QuestionCodec;
@@ -82,19 +81,10 @@ public final class Inquiries {
 
     private CompletableFuture<List<SessionClient>> askForClients(int server, List<Long> ids) {
         return peers.call(server, new ListConnections(ids))
-                .thenCompose(reply ->
-                        reply.map(CompletableFuture::completedFuture).orElseGet(() -> askForAddresses(server, ids)))
+                .thenApply(reply -> reply.orElse(List.of()))
                 .toCompletableFuture()
                 .completeOnTimeout(List.of(), WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .exceptionally(unreachable -> List.of());
-    }
-
-    /** Asks the question that release 0.3.0 knows. */
-    private CompletableFuture<List<SessionClient>> askForAddresses(int server, List<Long> ids) {
-        return askOther(server, new ListClients(ids.get(0), ids.get(ids.size() - 1)))
-                .thenApply(reply -> reply.orElse(List.of()).stream()
-                        .filter(client -> ids.contains(client.session()))
-                        .toList());
     }
 
     /** Returns the answer of a server, or nothing if it does not answer. May wait for two seconds. */

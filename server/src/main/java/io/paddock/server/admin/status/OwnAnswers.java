@@ -55,11 +55,6 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
     }
 
     @Override
-    public List<SessionClient> clients(long first, long last) {
-        return overview.clients(session -> session >= first && session <= last).toList();
-    }
-
-    @Override
     public List<SessionClient> connections(List<Long> sessions) {
         return overview.clients(Set.copyOf(sessions)::contains).toList();
     }

@@ -48,6 +48,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private final RecordFile file;
     private final Host host;
     private final AdmissionLog log = new AdmissionLog();
+    private final OutdatedPeers outdatedPeers = new OutdatedPeers();
     private final Thread thread = new Thread(this::run, "admission");
     private final Semaphore wakeups = new Semaphore(0);
     private final Object publishing = new Object();
@@ -485,6 +486,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return foreign;
     }
 
+    /** Returns the peers that are refused because of their releases. */
+    public OutdatedPeers outdatedPeers() {
+        return outdatedPeers;
+    }
+
     /** Returns the peers whose snapshots may replace a corrupt store, once all have answered or proved unreachable. */
     public CompletableFuture<Set<Integer>> snapshotSources() {
         return surveyed.thenApply(done -> sources);
@@ -564,7 +570,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
         heardMarks.merge(peer, mark, Math::max);
     }
 
-    /** Raises the marks with the next step. Only once no release before 0.3.0 can return. Does not block. */
+    /** Raises the marks with the next step. Does not block. */
     public void raiseMarks() {
         areMarksDue.set(true);
         wakeups.release();
@@ -605,11 +611,6 @@ public final class Admission implements PeerGuard, AutoCloseable {
         wakeups.release();
     }
 
-    /** Returns where the log of the leader of this term ended when it first reached this server, if it has. */
-    public OptionalLong leaderEnd(long term) {
-        return running.map(parts -> parts.raft().leaderEnd(term)).orElse(OptionalLong.empty());
-    }
-
     @Override
     public long writingMs() {
         long nowMs = nowMs();
@@ -619,6 +620,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
     @Override
     public boolean keepsPeerWaiting() {
         return unrecordedStarts.get() > 0;
+    }
+
+    @Override
+    public boolean isOutdated(int peer) {
+        return outdatedPeers.contains(peer);
     }
 
     @Override

@@ -209,21 +209,12 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
                 && survey.peersWhere(ProbeReply::isAllowanceSpent).isEmpty();
     }
 
-    /**
-     * Returns the peers that get the vote of a learner whatever its floor: the source of a branch, and a server of an
-     * earlier release that certainly has the best log but does not report its end.
-     */
+    /** Returns the peers that get the vote of a learner whatever its floor: the sources of a branch. */
     Set<Integer> sponsors() {
-        Set<Integer> others = survey.peersWhere(reply -> reply.report().hasLog());
-        others.retainAll(voters());
-        boolean isOnlyLog = record.floor().index() == ServerReport.UNKNOWN_INDEX
-                && others.size() == 1
-                && absentVoters().isEmpty()
-                && (hasWitnesses() || isLossAllowed());
         Set<Integer> sources = sourcesOfBranch();
         sources.removeIf(
                 source -> survey.report(source).branch().orElseThrow().floor().isBefore(record.floor()));
-        return isOnlyLog ? others : sources;
+        return sources;
     }
 
     /**

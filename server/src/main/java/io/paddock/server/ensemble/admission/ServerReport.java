@@ -38,9 +38,6 @@ public record ServerReport(
         Optional<Branch> branch,
         boolean allowsWiped,
         boolean hasCutLog) {
-    /** The index in {@link #last} for a server of an earlier release that does not report where its log ends. */
-    public static final long UNKNOWN_INDEX = Long.MAX_VALUE;
-
     /** Orders copies from the worst to the best. */
     public static final Comparator<ServerReport> BY_COPY =
             Comparator.comparing(ServerReport::last).thenComparing(report -> report.copy() == Copy.LOG);

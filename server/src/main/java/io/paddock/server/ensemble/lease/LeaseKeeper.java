@@ -9,7 +9,6 @@ import io.paddock.server.ensemble.protocol.LeaseRequest.Silence;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.protocol.SessionReport.Heard;
 import io.paddock.session.Session;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -41,9 +40,6 @@ public final class LeaseKeeper implements ClientLease {
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private volatile SessionClock clock;
 
-    /** The latest term whose leader reads silences. */
-    private volatile long silencesTerm = -1;
-
     private long sentMs = Long.MIN_VALUE;
     private long foundMs;
     private int hurriesLeft;
@@ -71,26 +67,14 @@ public final class LeaseKeeper implements ClientLease {
         /** Passes on all sessions. No entry is applied meanwhile. */
         void forEachSession(Consumer<Session> action);
 
-        /** Returns whether the leader whose grant has just arrived reads {@link LeaseRequest#silences}. */
-        boolean leaderTakesSilences();
-
         /** See {@link ServerTicks#longestMs}. */
         long longestTickMs();
 
         /** Tells the other servers this one's tick if that is due. Returns whether one of them has got it. */
         boolean announceTick();
 
-        /** Returns whether the format of the ensemble has leases. */
-        boolean hasLeases();
-
         /** Sends a request to the leader, if there is a connection. */
         void request(LeaseRequest request);
-
-        /** Sends a report in the form of earlier formats, if there is a connection. */
-        void report(SessionReport report);
-
-        /** Returns how long ago this server has heard both ports of a leader that it follows. */
-        OptionalLong leaderSilentMs();
 
         /** Runs a task in the timer's thread. */
         void later(long delayMs, Runnable task);
@@ -181,39 +165,29 @@ public final class LeaseKeeper implements ClientLease {
         }
         long unused = resumedMs(beganMs);
         noteApplied();
-        if (host.hasLeases() && !host.announceTick() && awaitsAnnouncement()) {
+        if (!host.announceTick() && awaitsAnnouncement()) {
             return;
         }
-        boolean isFollowingEarlierFormat = !host.hasLeases() && !raft.isLeaderReady();
-        if (isFollowingEarlierFormat) {
-            host.leaderSilentMs().ifPresent(silentMs -> lease.renewWithoutGrant(beganMs - silentMs));
-            wakeWaiting();
-        }
         OptionalLong stoppedNanos = host.stoppedNanos();
-        List<Heard> heard = new ArrayList<>(host.takeHeard(stoppedNanos));
+        List<Heard> heard = host.takeHeard(stoppedNanos);
         long term = raft.term();
         sentMs = nowMs();
         noteSilences(heard, stoppedNanos, term);
-        // Before the first grant of a term, the leader's version is unknown. Such a request covers no time, so a stop
-        // can wait.
+        // A request before the first grant of a term covers no time, so the ages can wait.
         OptionalLong acknowledgedMs = lease.acknowledgedMs(term);
-        boolean leads = !isFollowingEarlierFormat && raft.isLeaderReady();
+        boolean leads = raft.isLeaderReady();
         List<Silence> ages = List.of();
-        if (leads || term == silencesTerm) {
+        if (leads || acknowledgedMs.isPresent()) {
             ages = silences.report(term, acknowledgedMs.orElse(Long.MIN_VALUE), sentMs);
-        } else if (isFollowingEarlierFormat || acknowledgedMs.isPresent()) {
-            heard.addAll(silences.takeUnread(sentMs));
         }
         SessionReport report = lease.report(term, heard, sentMs);
         // A Raft that restarts may already be in a later term than the one that was closed.
         if (!raft.isRunning()) {
             return;
         }
-        if (isFollowingEarlierFormat) {
-            host.report(report);
-        } else if (leads) {
+        if (leads) {
             grant(self, new LeaseRequest(report, firstConnection, sentMs, OptionalLong.of(beganMs), ages))
-                    .ifPresent(this::take);
+                    .ifPresent(this::granted);
             clock.served(lease.startMs(), progressMs, nowMs());
         } else {
             OptionalLong coveredMs = acknowledgedMs.isPresent() ? lease.leaderTimeAt(beganMs) : OptionalLong.empty();
@@ -258,35 +232,18 @@ public final class LeaseKeeper implements ClientLease {
         }
         // The ages come first: the report may prove a silence that they excuse.
         current.silent(server, request.firstConnection(), request.silences(), nowMs());
-        long nowMs = record(current, server, request.firstConnection(), request.report(), request.coveredMs());
+        long nowMs = nowMs();
+        current.reported(server, request.firstConnection(), request.report().sessions(), request.coveredMs(), nowMs);
+        if (server != self && current.mayBeDue(nowMs)) {
+            host.expiriesMayBeDue();
+        }
         return raft.quorumContact(current.term(), server)
                 .map(contact ->
                         new LeaseGrant(current.term(), request.sentMs(), nowMs, contact.ageMs(), contact.index()));
     }
 
-    /** Records a report in the form of earlier formats. */
-    public void reported(int server, SessionReport report) {
-        long unused = record(clock, server, Long.MIN_VALUE, report, OptionalLong.of(nowMs()));
-    }
-
-    private long record(SessionClock current, int server, long first, SessionReport report, OptionalLong coveredMs) {
-        long nowMs = nowMs();
-        current.reported(server, first, report.sessions(), coveredMs, nowMs);
-        if (server != self && current.mayBeDue(nowMs)) {
-            host.expiriesMayBeDue();
-        }
-        return nowMs;
-    }
-
     /** Takes the leader's answer to a request. */
     public void granted(LeaseGrant grant) {
-        if (host.leaderTakesSilences()) {
-            silencesTerm = grant.term();
-        }
-        take(grant);
-    }
-
-    private void take(LeaseGrant grant) {
         lease.renew(grant, nowMs());
         noteApplied();
     }

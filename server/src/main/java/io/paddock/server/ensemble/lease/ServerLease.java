@@ -94,12 +94,6 @@ public final class ServerLease {
         }
     }
 
-    /** Takes the time of the last contact with a leader that grants no leases. */
-    synchronized void renewWithoutGrant(long contactMs) {
-        startMs = Math.max(startMs, contactMs);
-        currentMs = startMs;
-    }
-
     /** Takes the index of the last entry that this server has applied. */
     public synchronized void applied(long index) {
         while (!unapplied.isEmpty() && unapplied.element().index() <= index) {

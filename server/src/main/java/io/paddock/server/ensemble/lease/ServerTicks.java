@@ -66,7 +66,7 @@ public final class ServerTicks {
 
     /** The other servers. */
     public interface Peers {
-        /** Asks a server. The reply is empty if it is still starting, or runs a release before 0.6.0. */
+        /** Asks a server. The reply is empty if it is still starting. */
         CompletionStage<Optional<List<Tick>>> call(int server, ExchangeTicks question);
     }
 

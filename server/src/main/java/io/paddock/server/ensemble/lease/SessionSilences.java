@@ -201,19 +201,6 @@ final class SessionSilences {
         return silences;
     }
 
-    /** Replaces {@link #report} for a leader that takes no ages. It must count the clients of a stop as heard. */
-    synchronized List<Heard> takeUnread(long nowMs) {
-        List<Heard> unread = new ArrayList<>();
-        for (Client client : clients.values()) {
-            if (client.isOwed) {
-                client.isOwed = false;
-                client.reportedMs = nowMs;
-                unread.add(new Heard(client.session, client.connection));
-            }
-        }
-        return unread;
-    }
-
     /** Forgets the sessions that must have ended. */
     synchronized void prune() {
         long untilMs = servedMs;

@@ -72,8 +72,8 @@ public final class EarlyPeerChannel implements AutoCloseable {
                 new PeerMessage.Hello(settings.cluster(), settings.serverId(), incarnation, 0, purpose);
         transport.dial(
                 settings.others().get(server),
-                attempt -> new Initiator(hello, server, attempt, acceptance),
-                conversation);
+                new Initiator(hello, server, conversation, acceptance),
+                conversation::ended);
     }
 
     /** Closes the connection at any other request, so a server that runs Raft takes this one to be down. */

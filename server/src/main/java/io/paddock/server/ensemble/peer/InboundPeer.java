@@ -17,6 +17,7 @@ import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.PeerStatusCodec;
 import io.paddock.server.ensemble.protocol.QuestionCodec;
+import io.paddock.server.ensemble.protocol.Release;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -65,6 +66,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     private final Host host;
     private State state = State.AWAIT_HELLO;
     private int server;
+    private long incarnation;
     private SnapshotSender sender;
 
     InboundPeer(Host host) {
@@ -83,7 +85,13 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 }
             }
             case GREETING -> Connections.close(context.channel());
-            case OPEN -> serve(context, message);
+            case OPEN -> {
+                if (isOutdated()) {
+                    refuse(context, Release.refusalOf(server));
+                } else {
+                    serve(context, message);
+                }
+            }
             case CLOSING -> {}
         }
     }
@@ -98,8 +106,17 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
             return;
         }
         server = hello.server();
+        incarnation = hello.incarnation();
+        if (isOutdated()) {
+            refuse(context, Release.refusalOf(server));
+            return;
+        }
         state = State.GREETING;
         host.blocking().execute(() -> remember(context, hello));
+    }
+
+    private boolean isOutdated() {
+        return host.admission().outdatedPeers().containsStart(server, incarnation);
     }
 
     /** Runs outside the event loop, because the other server must be recorded on disk before it gets a reply. */
@@ -189,7 +206,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                     Connections.send(context.channel(), new PeerMessage.NotLeader());
                 }
             }
-            case SESSION_REPORT -> host.handler().onSessionReport(server, ((PeerMessage.Sessions) message).report());
+            case SESSION_REPORT -> LOG.debug("server {} has not applied the format of the ensemble yet", server);
             case LEASE_REQUEST, LEASE_REQUEST_2 -> renew(context, (PeerMessage.Renewal) message);
             case PING -> Connections.send(context.channel(), new PeerMessage.Pong());
             case STATUS_REQUEST ->
@@ -285,6 +302,10 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         if (failure instanceof OtherVersionException) {
             refuse(context, failure.getMessage());
+            return;
+        }
+        if (failure instanceof PeerFraming.MissingChecksumException) {
+            refuse(context, Release.refusalOf(server));
             return;
         }
         // The connection broke or received invalid data. The other server opens a new one.

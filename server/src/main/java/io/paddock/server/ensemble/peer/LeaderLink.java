@@ -3,8 +3,6 @@ package io.paddock.server.ensemble.peer;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.paddock.server.ensemble.protocol.LeaseRequest;
-import io.paddock.server.ensemble.protocol.LeaseVersion;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.OptionalInt;
 import java.util.concurrent.Future;
@@ -53,8 +51,6 @@ final class LeaderLink {
 
     private long backoffMs = BACKOFF_MIN_MS;
     private ScheduledFuture<?> retry;
-    private boolean hasAskedForVersion;
-    private volatile boolean takesSilences;
     private volatile Channel up;
     private volatile Answer lastAnswer = new Answer(NO_SERVER, 0);
     private volatile Answer firstHandshake = new Answer(NO_SERVER, 0);
@@ -127,19 +123,6 @@ final class LeaderLink {
         return true;
     }
 
-    /** Sends a request for a lease, like {@link #send}. Leaders before 0.5.0 get none, so they are not asked for a version. */
-    boolean request(LeaseRequest request) {
-        if (!hasAskedForVersion) {
-            hasAskedForVersion = send(LeaseVersion.QUESTION);
-        }
-        return send(new PeerMessage.Renewal(request));
-    }
-
-    /** Returns whether the leader has confirmed {@link LeaseVersion} on the latest connection. Thread-safe. */
-    boolean takesSilences() {
-        return takesSilences;
-    }
-
     /** Returns the time since this leader has answered, or {@link Long#MAX_VALUE} if another one was the last. Thread-safe. */
     long silentMs(int server) {
         return lastAnswer.ageMs(server);
@@ -192,8 +175,6 @@ final class LeaderLink {
             }
             become(State.UP, "welcome");
             backoffMs = BACKOFF_MIN_MS;
-            hasAskedForVersion = false;
-            takesSilences = false;
             up = channel;
             answered();
             ScheduledFuture<?> pings = loop.scheduleWithFixedDelay(
@@ -218,8 +199,6 @@ final class LeaderLink {
                 handler.onNotLeader(leader);
             } else if (message instanceof PeerMessage.Lease lease) {
                 handler.onLease(lease.grant());
-            } else if (message.kind() == PeerMessage.Kind.STATUS_REPLY && hasAskedForVersion) {
-                takesSilences = message.equals(LeaseVersion.CONFIRMATION);
             } else {
                 LOG.warn("server {} sent an unexpected {} message", leader, message.kind());
                 Connections.close(channel);

@@ -12,7 +12,6 @@ import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.admission.PeerNetwork;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
-import io.paddock.server.ensemble.protocol.EarlierAnswers;
 import io.paddock.server.ensemble.protocol.ExchangeTicks;
 import io.paddock.server.ensemble.protocol.LeaseRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
@@ -21,7 +20,7 @@ import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.PeerStatusCodec;
 import io.paddock.server.ensemble.protocol.Question;
 import io.paddock.server.ensemble.protocol.QuestionCodec;
-import io.paddock.server.ensemble.protocol.SessionReport;
+import io.paddock.server.ensemble.protocol.Release;
 import io.paddock.server.process.EventLoops;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
@@ -134,31 +133,13 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     public CompletionStage<PeerAnswer> probe(int peer) {
         return requestStatus(peer)
                 .whenComplete((status, failure) -> logRefusal(peer, failure))
-                .thenCompose(bytes -> {
-                    PeerStatus status = PeerStatusCodec.decode(bytes.array());
+                .thenApply(bytes -> supportedStatus(peer, bytes))
+                .thenApply(status -> {
                     if (admission.accepts(status.clusterId())) {
                         status.askerHost().ifPresent(book::ownHostIs);
                     }
-                    return status.answer()
-                            .map(CompletableFuture::completedFuture)
-                            .orElseGet(() -> probeEarlierRelease(peer));
+                    return status.answer().orElseThrow();
                 });
-    }
-
-    /** Such a server has a part of its answer in the welcome, which only a new connection gets. */
-    private CompletableFuture<PeerAnswer> probeEarlierRelease(int peer) {
-        PeerCall call = PeerCall.statusRequest();
-        dial(peer, PeerMessage.Purpose.PROBE, call);
-        return call.welcome().thenCombine(call.answer(), (welcome, answer) -> {
-            PeerStatus status = PeerStatusCodec.decode(answer.array());
-            return status.answer()
-                    .orElseGet(() -> new EarlierAnswers(
-                                    settings.serverId(),
-                                    admission.report(),
-                                    admission.settings().listed(),
-                                    admission::leaderEnd)
-                            .of(welcome, status));
-        });
     }
 
     private CompletableFuture<Bytes> requestStatus(int server) {
@@ -167,6 +148,20 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         CompletableFuture<?> unused = status.whenComplete((bytes, failure) -> book.asked(server, failure == null))
                 .thenAccept(bytes -> book.ownPort().compare(server, bytes));
         return status;
+    }
+
+    /** Fails for a server of a release before 0.7.0, which thus counts as unreachable. */
+    private PeerStatus supportedStatus(int server, Bytes bytes) {
+        PeerStatus status = PeerStatusCodec.decode(bytes.array());
+        if (!status.isOutdated()) {
+            admission.outdatedPeers().remove(server);
+            return status;
+        }
+        long incarnation = status.answer().map(PeerAnswer::incarnation).orElse(0L);
+        if (admission.outdatedPeers().add(server, incarnation)) {
+            LOG.warn("{}", Release.refusalOf(server));
+        }
+        throw new UncheckedIOException(new IOException(Release.refusalOf(server)));
     }
 
     private CompletableFuture<Bytes> onStatusLink(
@@ -182,7 +177,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     /** Only a welcome has this server's standing. It costs a handshake, so a status comes first, which mostly suffices. */
     private CompletableFuture<MembershipStatus> standingAt(int server) {
         return requestStatus(server)
-                .thenCompose(bytes -> PeerStatusCodec.decode(bytes.array())
+                .thenCompose(bytes -> supportedStatus(server, bytes)
                         .answer()
                         .map(answer -> answer.report().membership())
                         .filter(members -> members.isEmpty() || members.includes(settings.serverId()))
@@ -297,23 +292,13 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         return transport.partsReceived();
     }
 
-    /** Reports sessions to the leader in the form before format 7, if there is a connection. */
-    public void report(SessionReport report) {
-        boolean unused = link.send(new PeerMessage.Sessions(report));
-    }
-
     /** Requests a lease from the leader, if there is a connection. {@link PeerHandler#onLease} gets the reply. */
     public void request(LeaseRequest request) {
         transport.onLoop(() -> {
-            if (link.request(request)) {
+            if (link.send(new PeerMessage.Renewal(request))) {
                 bypass.requested(request);
             }
         });
-    }
-
-    /** Returns whether the leader whose grant has just arrived reads {@link LeaseRequest#silences}. */
-    public boolean leaderTakesSilences() {
-        return link.takesSilences();
     }
 
     /** Requests the {@link PeerHandler#status} of another server, and records its mark. Fails for a server of another ensemble. */
@@ -329,7 +314,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     private CompletionStage<PeerStatus> fetchStatus(int server) {
         return requestStatus(server)
                 .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .thenApply(status -> PeerStatusCodec.decode(status.array()))
+                .thenApply(bytes -> supportedStatus(server, bytes))
                 .thenApply(status -> {
                     if (!admission.accepts(status.clusterId())) {
                         throw new UncheckedIOException(
@@ -392,6 +377,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                                 welcome.standing(), welcome.roster(), PeerStatusCodec.decode(status.array())))
                 .orTimeout(PROBE_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .handle((greeting, failure) -> Optional.ofNullable(greeting)
+                        .filter(found -> !found.status().isOutdated())
                         .filter(found -> admission.accepts(found.status().clusterId())));
     }
 
@@ -456,8 +442,8 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     private void dial(StatusLinks.Target target, Conversation conversation) {
         transport.dial(
                 target.address(),
-                attempt -> new Initiator(target.hello(), target.server(), attempt, acceptance),
-                conversation);
+                new Initiator(target.hello(), target.server(), conversation, acceptance),
+                conversation::ended);
     }
 
     private StatusLinks.Target target(int server, PeerAddress address, PeerMessage.Purpose purpose) {

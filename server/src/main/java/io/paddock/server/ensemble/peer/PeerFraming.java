@@ -2,12 +2,10 @@ package io.paddock.server.ensemble.peer;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageCodec;
 import io.netty.handler.codec.CorruptedFrameException;
 import io.netty.handler.codec.TooLongFrameException;
-import io.netty.handler.ssl.SslHandler;
 import io.paddock.server.ensemble.protocol.PeerCodec;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.List;
@@ -18,8 +16,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Frames on a connection, each with a {@link PeerMessage}; see docs/internals/formats.md. Owned by the event loop.
  *
- * <p>The connecting side decides whether frames have checksums, see {@link Greetings}. The accepting side shows that it
- * knows them by a pong before all else. Until the other side has identified itself, only short frames are allowed.
+ * <p>Only a hello may lack its checksum, so that a server can find out the release of any other one. The accepting side
+ * then demands checksums by a pong before all else. Until the other side has identified itself, only short frames are allowed.
  */
 final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
 
@@ -43,7 +41,6 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
 
     private boolean sendsChecksums;
     private boolean requiresChecksums;
-    private boolean hasSent;
     private boolean hasReceived;
     private boolean greeted;
     private boolean isBroken;
@@ -59,29 +56,17 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
         return new PeerFraming(frameBytesMax, true, false);
     }
 
-    /** @param isHelloChecked if false, checksums begin once the other side has shown that it knows them */
-    static PeerFraming connecting(int frameBytesMax, boolean isHelloChecked) {
-        return new PeerFraming(frameBytesMax, false, isHelloChecked);
+    static PeerFraming connecting(int frameBytesMax) {
+        return new PeerFraming(frameBytesMax, false, true);
     }
 
-    /** Returns whether the other side has shown that it runs 0.5.0 or later. */
-    static boolean hasChecksums(Channel channel) {
-        PeerFraming framing = channel.pipeline().get(PeerFraming.class);
-        return framing != null && framing.sendsChecksums;
-    }
-
-    boolean sendsChecksums() {
-        return sendsChecksums;
-    }
-
-    /** Returns whether this side has sent a message and received nothing. */
-    boolean isUnanswered() {
-        return hasSent && !hasReceived;
+    /** Checksums begin once the other side has shown that it knows them. */
+    static PeerFraming connectingToAnyRelease(int frameBytesMax) {
+        return new PeerFraming(frameBytesMax, false, false);
     }
 
     @Override
     protected void encode(ChannelHandlerContext context, PeerMessage message, ByteBuf out) {
-        hasSent = true;
         int start = out.writerIndex();
         int body = out.writeZero(sendsChecksums ? CHECKED_HEADER_BYTES : Integer.BYTES)
                 .writerIndex();
@@ -136,6 +121,9 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
 
     private void decodePlain(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         requireSound(context, !requiresChecksums);
+        if (isAccepting && greeted) {
+            throw new MissingChecksumException();
+        }
         int length = allowed(in.getInt(in.readerIndex()));
         if (in.readableBytes() - Integer.BYTES >= length) {
             take(in.skipBytes(Integer.BYTES).readSlice(length), out);
@@ -176,6 +164,15 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
         return (int) checksum.getValue();
     }
 
+    /** The connecting server has ignored the demand for checksums, as the first releases do. */
+    static final class MissingChecksumException extends CorruptedFrameException {
+        private static final long serialVersionUID = 1;
+
+        MissingChecksumException() {
+            super("a frame after the hello has no checksum");
+        }
+    }
+
     private static void requireSound(ChannelHandlerContext context, boolean isSound) {
         if (!isSound) {
             LOG.warn(
@@ -183,13 +180,5 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
                     context.channel().remoteAddress());
             throw new CorruptedFrameException("a frame is corrupt");
         }
-    }
-
-    /** After a failed TLS handshake, no message has left this process. */
-    @Override
-    public void channelInactive(ChannelHandlerContext context) throws Exception {
-        SslHandler tls = context.pipeline().get(SslHandler.class);
-        hasSent &= tls == null || tls.handshakeFuture().isSuccess();
-        super.channelInactive(context);
     }
 }

@@ -7,7 +7,6 @@ import io.paddock.server.ensemble.protocol.LeaseRequest;
 import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Responder;
-import io.paddock.server.ensemble.protocol.SessionReport;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -26,9 +25,6 @@ public interface PeerHandler extends Responder, LeaderListener {
     default int batchBytesMax() {
         return Integer.MAX_VALUE;
     }
-
-    /** Receives the sessions that {@code server} has heard from, before format 7. */
-    void onSessionReport(int server, SessionReport report);
 
     /** Receives the sessions that {@code server} has heard from, and returns its lease if this server may grant one. */
     Optional<LeaseGrant> onLeaseRequest(int server, LeaseRequest request);

@@ -35,7 +35,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -60,7 +59,6 @@ final class PeerTransport {
 
     private final IdleConnections unknown = new IdleConnections();
     private final AtomicLong partsReceived = new AtomicLong();
-    private final Greetings greetings;
     private final TlsRefusals refusals = new TlsRefusals();
     private final ExecutorService disk;
     private final HandshakeThreads handshakes = new HandshakeThreads();
@@ -70,7 +68,6 @@ final class PeerTransport {
     PeerTransport(PeerSettings settings, EventLoop loop) {
         this.settings = settings;
         this.loop = loop;
-        this.greetings = new Greetings(this, settings.frameBytesMax());
         this.connections = new DefaultChannelGroup(loop, true);
         this.disk = Executors.newCachedThreadPool(new DefaultThreadFactory("peer-disk", true));
     }
@@ -191,17 +188,17 @@ final class PeerTransport {
                 .build();
     }
 
-    /** Connects to a server, and sends the initiator's hello. */
-    void dial(PeerAddress address, Function<Conversation, Initiator> initiator, Conversation conversation) {
-        greetings.begin(address, initiator, conversation);
+    /** Connects to a server, and sends the initiator's hello. Passes a failure to {@code failed}, on the event loop. */
+    void dial(PeerAddress address, Initiator initiator, Consumer<Throwable> failed) {
+        connect(address, PeerFraming.connecting(settings.frameBytesMax()), initiator, failed);
     }
 
-    boolean isOpen() {
-        return !closing;
+    /** Like {@link #dial}, but the hello has no checksum, so the other server must not store its numbers. */
+    void dialAnyRelease(PeerAddress address, Initiator initiator, Consumer<Throwable> failed) {
+        connect(address, PeerFraming.connectingToAnyRelease(settings.frameBytesMax()), initiator, failed);
     }
 
-    /** Opens one connection. Passes a failure to {@code failed}, on the event loop. */
-    void connect(PeerAddress address, PeerFraming framing, ChannelHandler handler, Consumer<Throwable> failed) {
+    private void connect(PeerAddress address, PeerFraming framing, ChannelHandler handler, Consumer<Throwable> failed) {
         Future<?> unused = settings.hosts().find(address.host()).whenComplete((found, unknown) -> {
             if (unknown == null) {
                 logInAndConnect(new InetSocketAddress(found, address.port()), address, framing, handler, failed);

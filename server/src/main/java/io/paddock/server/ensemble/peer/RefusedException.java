@@ -8,7 +8,7 @@ final class RefusedException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    /** Servers of the first release only print this reason, and continue. */
+    /** The refused server recognises the reason by this text. */
     private static final String SAME_ID = "another server with id ";
 
     RefusedException(String message) {

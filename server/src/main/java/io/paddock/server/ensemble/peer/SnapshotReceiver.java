@@ -86,7 +86,7 @@ final class SnapshotReceiver implements Conversation {
 
     @Override
     public void welcomed(Channel channel, PeerMessage.Welcome welcome) {
-        canResume = PeerFraming.hasChecksums(channel) && !tables.directory().startsWith(target);
+        canResume = !tables.directory().startsWith(target);
         inOrder(channel, () -> {
             if (canResume) {
                 held = tables.held();

@@ -32,10 +32,10 @@ public final class StatusClient implements AutoCloseable {
         transport = new PeerTransport(settings, loops.first());
     }
 
-    /** Asks a server, whatever its cluster ID. Fails if it does not answer within some seconds. */
+    /** Asks a server, whatever its release and cluster ID. Fails if it does not answer within some seconds. */
     public CompletableFuture<PeerStatus> status(int server, PeerAddress address) {
         PeerCall call = PeerCall.statusRequest();
-        transport.dial(address, attempt -> new Initiator(hello, server, attempt, acceptance), call);
+        transport.dialAnyRelease(address, new Initiator(hello, server, call, acceptance), call::ended);
         return call.answer()
                 .orTimeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .thenApply(status -> PeerStatusCodec.decode(status.array()));

@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A report of sessions for which the leader grants a lease. Since format 7.
+ * A report of sessions for which the leader grants a lease.
  *
  * @param report has the sender's term at {@code sentMs} or later, and all sessions that this leader has not acknowledged
  * @param firstConnection the lowest number of a connection of the sender's start
  * @param sentMs by the sender's monotonic clock
  * @param coveredMs a time of the leader's clock before which the sender has heard from no other session. Empty before its
  *     first grant in the term
- * @param silences empty unless the leader has {@link LeaseVersion version 2}
+ * @param silences empty before that grant too
  */
 public record LeaseRequest(
         SessionReport report, long firstConnection, long sentMs, OptionalLong coveredMs, List<Silence> silences) {
@@ -20,7 +20,7 @@ public record LeaseRequest(
         silences = List.copyOf(silences);
     }
 
-    /** Creates a request that every leader can read. */
+    /** Creates a request without silences. */
     public LeaseRequest(SessionReport report, long firstConnection, long sentMs, OptionalLong coveredMs) {
         this(report, firstConnection, sentMs, coveredMs, List.of());
     }

@@ -4,9 +4,8 @@ import io.paddock.tree.Bytes;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Agrees on the version of the requests for a lease on one connection. Version 2 adds {@link LeaseRequest#silences}. A follower
- * asks before its first request, and a leader that has this version confirms it before its first grant. Releases up to 0.6.0
- * send an empty reply, as to each unknown question.
+ * A follower of 0.7.0 asks this question before its first request for a lease, and sends {@link LeaseRequest#silences} only to
+ * a leader that has confirmed it. This release only answers it.
  */
 public final class LeaseVersion {
     /** The follower's question. */

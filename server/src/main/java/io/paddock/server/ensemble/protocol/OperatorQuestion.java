@@ -8,7 +8,6 @@ import java.util.List;
 public sealed interface OperatorQuestion<R> extends Question<R>
         permits ListWatchers,
                 DescribeSession,
-                ListClients,
                 ListConnections,
                 CountLimited,
                 DescribeLoad,
@@ -29,9 +28,6 @@ public sealed interface OperatorQuestion<R> extends Question<R>
 
         /** Answers {@link DescribeSession}. */
         DescribeSession.Reply session(long session);
-
-        /** Answers {@link ListClients}. */
-        List<SessionClient> clients(long first, long last);
 
         /** Answers {@link ListConnections}. */
         List<SessionClient> connections(List<Long> sessions);

@@ -117,7 +117,7 @@ public sealed interface PeerMessage {
         }
     }
 
-    /** The sessions that were heard from, before format 7. */
+    /** A follower of 0.7.0 sends it until it has applied the entry that sets the format. Leaders ignore it. */
     record Sessions(SessionReport report) implements PeerMessage {
         @Override
         public Kind kind() {
@@ -174,8 +174,7 @@ public sealed interface PeerMessage {
     }
 
     /**
-     * Asks for something that only the other server knows, see {@link QuestionCodec}. The answer is a {@link StatusReply}. A server
-     * of an older release closes the connection.
+     * Asks for something that only the other server knows, see {@link QuestionCodec}. The answer is a {@link StatusReply}.
      */
     record Question(Bytes bytes) implements PeerMessage {
         @Override
@@ -238,7 +237,7 @@ public sealed interface PeerMessage {
     record SnapshotFile(String name, long length) {}
 
     /**
-     * Like {@link SnapshotRequest}, from 0.5.0 on.
+     * Like {@link SnapshotRequest}, after an interruption.
      *
      * @param held how many bytes to omit at the beginning of these files, if the snapshot has them
      */

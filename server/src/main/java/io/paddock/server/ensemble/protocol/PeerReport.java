@@ -3,14 +3,14 @@ package io.paddock.server.ensemble.protocol;
 import java.util.Set;
 
 /**
- * The summary of a server's data and its part in Raft that every release reports, as part of its {@link PeerStatus}.
+ * The summary of a server's data and its part in Raft, as part of its {@link PeerStatus}.
  *
  * @param phase how far it takes part
  * @param isLost whether it has lost data and not caught up yet
  * @param isDamaged whether its store is damaged, although its log and its vote still count
  * @param hasLog whether it has entries
  * @param term its newest term, 0 while it is starting
- * @param voters the voters as it knows them; empty if it does not report them
+ * @param voters the voters as it knows them; empty while it is starting
  * @param clusterId its cluster ID, or 0
  */
 public record PeerReport(
@@ -34,11 +34,6 @@ public record PeerReport(
 
     public PeerReport {
         voters = Set.copyOf(voters);
-    }
-
-    /** Returns the report of a server of an earlier release that is starting, from its answer to the hello. */
-    static PeerReport starting(MembershipStatus standing) {
-        return new PeerReport(Phase.STARTING, false, false, standing == MembershipStatus.NOT_YET, 0, Set.of(), 0);
     }
 
     /** Returns whether the server runs Raft with everything that it has promised. */

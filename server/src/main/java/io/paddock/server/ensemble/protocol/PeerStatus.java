@@ -10,19 +10,19 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * The status that a server reports when another one asks. Earlier releases, and servers that are starting, leave parts
- * out. {@link PeerStatusCodec} has the encoding.
+ * The status that a server reports when another one asks. Servers that are starting or {@link #isOutdated
+ * outdated} leave parts out. {@link PeerStatusCodec} has the encoding.
  *
- * @param release what it runs; earlier releases report none while they start
- * @param report its data and its part in Raft; earlier releases report none while they start
+ * @param release what it runs
+ * @param report its data and its part in Raft
  * @param digests of its state after recent entries
  * @param stats for operators
  * @param marks the mark that each other server may record, by its id
  * @param clockMs its clock, in ms since 1970
- * @param presence whether the others can rely on it; only running servers of 0.3.0 and later report that
+ * @param presence whether the others can rely on it; only running servers report that
  * @param askerHost the host at which it finds the server that asks
- * @param askerPort the peer port at which it fails to reach that server; from 0.7.0 on
- * @param answer for the admission of that server; from 0.4.0 on
+ * @param askerPort the peer port at which it fails to reach that server
+ * @param answer for the admission of that server
  */
 public record PeerStatus(
         Optional<Release> release,
@@ -98,10 +98,9 @@ public record PeerStatus(
         return presence.map(Presence::intent).orElse(Presence.Intent.STAYING);
     }
 
-    /** Returns whether the server is ready. One of an earlier release counts as ready once it runs Raft. */
+    /** Returns whether the server is ready. */
     public boolean isReady() {
-        return presence.map(Presence::isReady)
-                .orElseGet(() -> report.filter(PeerReport::isIntact).isPresent());
+        return presence.filter(Presence::isReady).isPresent();
     }
 
     /** Returns the status for a server that this one finds at {@code host}. */

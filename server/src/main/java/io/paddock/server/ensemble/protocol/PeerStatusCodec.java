@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -22,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Encodes a {@link PeerStatus} as lines of UTF-8, and decodes the status of every release. A reader skips the lines that it
- * does not know, so a release may add lines but must not change one.
+ * Encodes a {@link PeerStatus} as lines of UTF-8. A reader skips the lines that it does not know,
+ * so a release may add lines but must not change one.
  */
 public final class PeerStatusCodec {
 
@@ -44,9 +43,6 @@ public final class PeerStatusCodec {
 
     private static final Pattern ASKER_HOST = line("your-host (\\S{1,255})$");
     private static final Pattern ASKER_PORT = line("your-port (\\d{1,5})$");
-    /** How running servers of 0.1.0 and 0.2.0 begin their status. Neither needs this line from later releases. */
-    private static final Pattern EARLIER =
-            Pattern.compile("^RaftStatus\\[role=(\\w+), leader=\\S+, term=(\\d{1,18}), lastIndex=(-?\\d{1,18}),");
 
     private PeerStatusCodec() {}
 
@@ -103,15 +99,11 @@ public final class PeerStatusCodec {
                 rest.add(line);
             }
         }
-        Optional<Matcher> earlier = all(EARLIER, rest).findFirst();
         Optional<Release> release = all(RELEASE, rest)
                 .map(line -> new Release(line.group(1), Integer.parseInt(line.group(2))))
-                .findFirst()
-                .or(() -> earlier.map(line -> Release.FIRST));
-        Optional<PeerReport> report = all(REPORT, rest)
-                .flatMap(line -> report(line).stream())
-                .findFirst()
-                .or(() -> earlier.map(PeerStatusCodec::earlierReport));
+                .findFirst();
+        Optional<PeerReport> report =
+                all(REPORT, rest).flatMap(line -> report(line).stream()).findFirst();
         Map<Integer, Long> marks = new HashMap<>();
         all(MARK, rest).forEach(line -> marks.put(Integer.valueOf(line.group(1)), number(line, 2)));
         OptionalLong clockMs =
@@ -193,10 +185,5 @@ public final class PeerStatusCodec {
                                 .map(Integer::valueOf)
                                 .collect(Collectors.toSet()),
                         Long.parseUnsignedLong(line.group(7), HEX)));
-    }
-
-    private static PeerReport earlierReport(MatchResult line) {
-        Phase phase = line.group(1).equals("LEADER") ? Phase.LEADING : Phase.RUNNING;
-        return new PeerReport(phase, false, false, number(line, 3) >= 0, number(line, 2), Set.of(), 0);
     }
 }

@@ -38,7 +38,6 @@ public final class QuestionCodec {
         return switch (topic) {
             case WATCHERS -> new ListWatchers(subject);
             case SESSION -> DescribeSession.parse(subject);
-            case CLIENTS -> ListClients.parse(subject);
             case CONNECTIONS -> ListConnections.parse(subject);
             case LIMITED -> CountLimited.parse(subject);
             case LOAD -> new DescribeLoad();

@@ -20,7 +20,7 @@ public record RaftReport(
         Optional<ReplacedLeader> replaced,
         Map<Integer, Follower> followers) {
 
-    /** The report of a server that knows nothing, or runs an earlier release. */
+    /** The report of a server that knows nothing. */
     public static final RaftReport NONE =
             new RaftReport(OptionalInt.empty(), Optional.empty(), Optional.empty(), Map.of());
 

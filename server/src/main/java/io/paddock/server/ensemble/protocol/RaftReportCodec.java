@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Writes a {@link RaftReport} as statistics that earlier releases ignore, and skips the values that later ones add. */
+/** Writes a {@link RaftReport} as statistics, and skips the values that later releases add. */
 final class RaftReportCodec {
     /** Begins the name of each of these statistics. */
     static final String PREFIX = "condition.raft_";

@@ -10,14 +10,16 @@ import io.paddock.command.EnsembleFormat;
  */
 public record Release(String version, int format) {
 
-    /** The first release does not report itself. */
-    static final Release FIRST = new Release("0.1.0", EnsembleFormat.FIRST);
-
     /** What an operator must do about a server that is {@link PeerStatus#isOutdated outdated}. */
     public static final String REMEDY = "Stop that server, and start it with this release";
 
     /** The format of release 0.7.0, the oldest one whose servers can run next to this one. */
     static final int FORMAT_MIN = 8;
+
+    /** Returns why an outdated server is refused, for the logs of both sides. */
+    public static String refusalOf(int server) {
+        return "server " + server + " runs a release before 0.7.0, so it cannot take part in this ensemble. " + REMEDY;
+    }
 
     /** Returns whether the release reads the newest format of this program. */
     public boolean knowsCurrentFormat() {

@@ -4,7 +4,6 @@ package io.paddock.server.ensemble.protocol;
 public enum Topic {
     WATCHERS("WATCHERS"),
     SESSION("SESSION"),
-    CLIENTS("CLIENTS"),
     CONNECTIONS("CONNECTIONS"),
     LIMITED("LIMITED"),
     LOAD("LOAD"),

@@ -9,8 +9,6 @@ import io.paddock.raft.SnapshotFiles;
 import io.paddock.raft.ratis.StoredLog;
 import io.paddock.server.ensemble.peer.InterruptedTransferException;
 import io.paddock.server.ensemble.peer.PeerChannel;
-import io.paddock.server.ensemble.protocol.PeerReport;
-import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.replica.VerifiedSnapshots;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.PrivateFiles;
@@ -118,7 +116,7 @@ final class ReplacementFetch {
             throw new IOException("its snapshot is corrupt too: " + damage.get());
         }
         if (!DurableFiles.exists(target.resolve(SnapshotFiles.MEMBERS)) && !log.continues(position)) {
-            requireSameVoters(await(peers.status(server)));
+            throw new IOException("its snapshot lacks the membership, because that server has not started Raft yet");
         }
         return position;
     }
@@ -146,16 +144,6 @@ final class ReplacementFetch {
             }
             throw new IOException("its snapshot needs " + (bytes + SPARE_BYTES) + " free bytes in "
                     + files.data().root());
-        }
-    }
-
-    /** Releases before 0.4.0 send no membership, so the one on this disk must still be right. */
-    private void requireSameVoters(PeerStatus sender) throws IOException {
-        Optional<PeerReport> report = sender.report().filter(PeerReport::isIntact);
-        if (sender.changesMembers()
-                || report.isEmpty()
-                || !log.hasVoters(report.get().voters())) {
-            throw new IOException("the membership may have changed, and its release does not send it; upgrade it");
         }
     }
 

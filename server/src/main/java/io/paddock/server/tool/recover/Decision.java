@@ -46,7 +46,7 @@ record Decision(Optional<RecoveryOrder> order, List<String> lines) {
 
     static String earlierReleases(Inventory inventory) {
         return "Upgrade or stop " + names(inventory.unknownBy(Cause.EARLIER_RELEASE))
-                + " first: earlier releases neither report their copies nor follow a recovery.";
+                + " first: releases before 0.7.0 cannot take part in a recovery.";
     }
 
     /** Decides on the order for the source itself. */

@@ -175,7 +175,7 @@ final class InventoryReader implements AutoCloseable {
     }
 
     private static Answer answerOf(RaftMember line, PeerStatus status) {
-        if (status.answer().isEmpty()) {
+        if (status.isOutdated()) {
             return missing(
                     line,
                     Cause.EARLIER_RELEASE,
@@ -188,7 +188,7 @@ final class InventoryReader implements AutoCloseable {
             tree = Optional.of(new ServerCopy.Tree(zxid, znodes.getAsLong()));
         }
         String remark = status.report().filter(PeerReport::isDamaged).isPresent() ? "its store is corrupt" : "";
-        return found(new ServerCopy(line, true, status.answer().get().report(), tree, remark));
+        return found(new ServerCopy(line, true, status.answer().orElseThrow().report(), tree, remark));
     }
 
     private static Answer failed(RaftMember line, Throwable failure) {

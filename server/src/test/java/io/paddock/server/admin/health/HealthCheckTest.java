@@ -17,7 +17,6 @@ import io.paddock.server.ensemble.protocol.Release;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.ServerStatsCodec;
 import io.paddock.server.process.ProductVersion;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -313,21 +312,6 @@ class HealthCheckTest {
                 .hasSize(text.isEmpty() ? 0 : 1)
                 .allMatch(problem ->
                         problem.text().contains(text) && problem.server().getAsInt() == 3);
-    }
-
-    @Test
-    void aServerOfTheFirstReleaseVotesAndShowsAnUnfinishedUpgrade() {
-        byte[] status = "RaftStatus[role=FOLLOWER, leader=OptionalInt[1], term=2, lastIndex=9, x]"
-                .getBytes(StandardCharsets.UTF_8);
-
-        Health health = with(answering(3, PeerStatusCodec.decode(status)));
-
-        assertThat(health.spareServers()).isOne();
-        assertThat(health.problems())
-                .singleElement()
-                .extracting(Problem::text)
-                .asString()
-                .contains("different releases", "format 1 on server 3");
     }
 
     @Test

@@ -129,24 +129,12 @@ final class SessionSilencesTest {
     }
 
     @Test
-    void aLeaderThatTakesNoAgesHearsTheClientsOfAStopOnce() {
-        serve(3_000);
-        nowMs += 1_000;
-        silences.stopped(3_000);
-        assertThat(silences.takeUnread(nowMs)).containsExactly(new Heard(ID, CONNECTION));
-
-        silences.stopped(3_000);
-
-        assertThat(silences.takeUnread(nowMs + 1_000)).isEmpty();
-    }
-
-    @Test
     void aStopDoesNotHelpAClientThatHadMissedAPing() {
         serve(9_000);
 
         silences.stopped(9_000);
 
-        assertThat(silences.takeUnread(10_000)).isEmpty();
+        assertThat(ages(nowMs - 1_000)).isEmpty();
     }
 
     @Test

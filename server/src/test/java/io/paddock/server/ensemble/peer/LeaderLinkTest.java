@@ -18,7 +18,6 @@ import io.paddock.server.ensemble.protocol.PeerMessage;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.PeerStatusCodec;
 import io.paddock.server.ensemble.protocol.Question;
-import io.paddock.server.ensemble.protocol.SessionReport;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,9 +48,6 @@ class LeaderLinkTest {
         public boolean onBatch(int server, byte[] batch) {
             return false;
         }
-
-        @Override
-        public void onSessionReport(int server, SessionReport report) {}
 
         @Override
         public Optional<LeaseGrant> onLeaseRequest(int server, LeaseRequest request) {
@@ -145,7 +141,7 @@ class LeaderLinkTest {
 
         EmbeddedChannel channel = new EmbeddedChannel(
                 new SslHandler(engine),
-                PeerFraming.connecting(Integer.MAX_VALUE, false),
+                PeerFraming.connecting(Integer.MAX_VALUE),
                 new Initiator(hello, LEADER, dialled.get(0), acceptance));
         long meanwhileMs = link.inactiveMs(LEADER);
         assertThat(channel.isActive()).as("the handshake goes on").isTrue();

@@ -155,20 +155,15 @@ class PeerChannelTest {
     }
 
     @Test
-    void aLeaderConfirmsThatItTakesSilencesBeforeItsFirstGrant() throws IOException {
+    void aRequestWithSilencesGetsALease() throws IOException {
         try (TestPeer leader = TestPeer.start(1, all, directory);
                 TestPeer follower = TestPeer.start(2, all, directory).admitted()) {
             follow(follower, 1);
             SessionReport report = new SessionReport(4, List.of());
-            assertThat(follower.channel().leaderTakesSilences()).isFalse();
 
-            follower.channel().request(new LeaseRequest(report, 1, 77, OptionalLong.empty()));
-            Wait.until("a lease", () -> follower.events().contains("lease " + new LeaseGrant(4, 77, 2, 0, 0)));
-
-            assertThat(follower.channel().leaderTakesSilences()).isTrue();
             List<LeaseRequest.Silence> silences = List.of(new LeaseRequest.Silence(17, 1, 5));
             follower.channel().request(new LeaseRequest(report, 1, 78, OptionalLong.empty(), silences));
-            Wait.until("another", () -> follower.events().contains("lease " + new LeaseGrant(4, 78, 2, 0, 0)));
+            Wait.until("the lease", () -> follower.events().contains("lease " + new LeaseGrant(4, 78, 2, 0, 0)));
             assertThat(leader.events()).doesNotContain("up 2");
             assertThat(follower.events()).doesNotContain("down 1");
         }
@@ -181,11 +176,9 @@ class PeerChannelTest {
             follow(follower, 1);
             SessionReport report = new SessionReport(4, List.of(new SessionReport.Heard(17, 1)));
 
-            follower.channel().report(report);
             follower.channel().request(new LeaseRequest(report, 1, 77, OptionalLong.empty()));
 
             Wait.until("the lease", () -> follower.events().contains("lease " + new LeaseGrant(4, 77, 2, 0, 0)));
-            Wait.until("the report", () -> leader.events().contains("report 2 " + report));
             assertThat(follower.channel().status(1).toCompletableFuture().join())
                     .isEqualTo(leader.status()
                             .forAskerAt(

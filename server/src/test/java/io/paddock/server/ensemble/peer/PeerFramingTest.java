@@ -72,7 +72,7 @@ class PeerFramingTest {
 
     @Test
     void bothSidesUseChecksumsAfterAPlainHello() {
-        EmbeddedChannel first = new EmbeddedChannel(PeerFraming.connecting(FRAME_BYTES_MAX, false));
+        EmbeddedChannel first = new EmbeddedChannel(PeerFraming.connectingToAnyRelease(FRAME_BYTES_MAX));
 
         channel.writeInbound(ping(first, PLAIN_PING));
         assertThat(first.writeInbound(channel.<ByteBuf>readOutbound())).isFalse();
@@ -106,7 +106,7 @@ class PeerFramingTest {
     }
 
     private static ByteBuf framed(PeerMessage message) {
-        EmbeddedChannel writer = new EmbeddedChannel(PeerFraming.accepting(FRAME_BYTES_MAX));
+        EmbeddedChannel writer = new EmbeddedChannel(PeerFraming.connecting(FRAME_BYTES_MAX));
         writer.writeOutbound(message);
         return writer.readOutbound();
     }

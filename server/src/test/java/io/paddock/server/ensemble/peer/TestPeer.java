@@ -22,8 +22,8 @@ import io.paddock.server.ensemble.protocol.MembershipStatus;
 import io.paddock.server.ensemble.protocol.PeerReport;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Question;
+import io.paddock.server.ensemble.protocol.Release;
 import io.paddock.server.ensemble.protocol.ServerStats;
-import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.process.EventLoops;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,6 +50,7 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     private final PeerChannel channel;
     private final Admission admission;
     private final AdmissionSettings admissionSettings;
+    private volatile Release release = new Release("0.7.0", 8);
     private volatile boolean leads = true;
     private volatile MembershipStatus standing = MembershipStatus.UNDECIDED;
 
@@ -172,6 +173,10 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
         return halts;
     }
 
+    void reports(Release own) {
+        release = own;
+    }
+
     void leads(boolean does) {
         leads = does;
     }
@@ -188,11 +193,6 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     public boolean onBatch(int server, byte[] batch) {
         events.add("batch " + server + " " + new String(batch, UTF_8));
         return leads;
-    }
-
-    @Override
-    public void onSessionReport(int server, SessionReport report) {
-        events.add("report " + server + " " + report);
     }
 
     @Override
@@ -245,7 +245,7 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
     @Override
     public PeerStatus status() {
         return new PeerStatus(
-                Optional.empty(),
+                Optional.of(release),
                 Optional.of(new PeerReport(
                         PeerReport.Phase.STARTING,
                         admission.isLost(),

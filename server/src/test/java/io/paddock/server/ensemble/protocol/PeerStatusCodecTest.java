@@ -43,8 +43,6 @@ final class PeerStatusCodecTest {
     private static final String FIRST_RELEASE = "RaftStatus[role=LEADER, leader=OptionalInt[2], term=7, lastIndex=12,"
             + " committedIndex=12, appliedIndex=12, firstIndex=0, snapshotIndex=-1, bytesSinceSnapshot=900, peers=[]]";
 
-    private static final PeerReport EARLIER_REPORT = new PeerReport(Phase.LEADING, false, false, true, 7, Set.of(), 0);
-
     private static PeerStatus decode(String text) {
         return PeerStatusCodec.decode(text.getBytes(UTF_8));
     }
@@ -70,31 +68,14 @@ final class PeerStatusCodecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "\nrelease= format=2", "\nrelease=1 format=99999999999"})
-    void aRunningServerWithoutAReleaseLineRunsTheFirstRelease(String rest) {
-        PeerStatus status = decode(FIRST_RELEASE + rest);
-
-        assertThat(status.release()).contains(Release.FIRST);
-        assertThat(status.report()).contains(EARLIER_REPORT);
-        assertThat(status.clockMs()).isEmpty();
-    }
-
-    @Test
-    void theStatusOfTheSecondReleaseIsDecoded() {
-        PeerStatus status = decode(FIRST_RELEASE
-                + "\nrelease=0.1.0-SNAPSHOT format=3\ndigest1 12 7 5\nfigure role leader\n\nclock 1798113600000\n");
-
-        assertThat(status.release()).contains(new Release("0.1.0-SNAPSHOT", 3));
-        assertThat(status.report()).contains(EARLIER_REPORT);
-        assertThat(status.digests()).containsExactly(new Sample(12, 7, 5));
-        assertThat(status.stats()).isEqualTo(ServerStats.NONE.withRole("leader"));
-        assertThat(status.clockMs()).hasValue(1798113600000L);
+    @ValueSource(strings = {"", FIRST_RELEASE, FIRST_RELEASE + "\nrelease=0.2.0 format=3", "release=0.6.0 format=7"})
+    void theStatusOfAReleaseBefore070IsOutdated(String text) {
+        assertThat(decode(text).isOutdated()).isTrue();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "clock 1798113600000\n"})
-    void aStartingServerIsNotTakenForTheFirstRelease(String text) {
-        assertThat(decode(text).release()).isEmpty();
-        assertThat(decode(text).report()).isEmpty();
+    @ValueSource(strings = {"release=0.7.0 format=8", "release=1.0.0 format=12"})
+    void theStatusOfALaterReleaseIsNotOutdated(String text) {
+        assertThat(decode(text).isOutdated()).isFalse();
     }
 }

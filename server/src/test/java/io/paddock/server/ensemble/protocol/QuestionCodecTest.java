@@ -40,7 +40,6 @@ final class QuestionCodecTest {
                     "absent-session",
                     new DescribeSession(31),
                     new DescribeSession.Reply(Optional.empty(), 0, List.of())),
-            new Example<>("clients", new ListClients(-2, 31), List.of(SessionClient.at(31, 4, "10.0.0.7"))),
             new Example<>(
                     "connections",
                     new ListConnections(List.of(-2L, 31L)),

@@ -100,7 +100,7 @@ final class ProposalTest {
             9, 9 serving, 9 serving              | 2 | already belongs
             9 B branch, 9, down                  | 1 | in progress
             9, 9 B branch, down                  | 1 | has already continued
-            9, old, down                         | 1 | earlier releases
+            9, old, down                         | 1 | releases before 0.7.0
             9, 2 waiting unread, down            | 1 | cannot be compared
             9 stopped, rejecting, rejecting      | 1 | TLS and SASL
             9, 9, 5 B serving unrelated          | 3 | a server 1 of its own
