@@ -1,6 +1,7 @@
 #!/usr/bin/python3 -B
-"""Runs the black-box tests of an earlier release against another build.
+"""Runs the manual and the examples of the previous release against a build.
 
+The tests are those in .ci/judging-tests.txt, compiled from that release.
 Fails unless exactly the tests in .ci/corrected-results.tsv fail.
 """
 
@@ -19,44 +20,53 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from xml.etree import ElementTree
 
-import black_box
 from judge_stage import ROOT, Stage, built, join, output, tool, version_of
 from report import Test, read_test
 
-PREVIOUS = "6b249e77"
+PREVIOUS = "53952c10"
+JUDGING = ROOT / ".ci/judging-tests.txt"
 CORRECTED = ROOT / ".ci/corrected-results.tsv"
+CHANGELOG = ROOT / "CHANGELOG.md"
 JAVA = [tool("java"), "-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"]
-# The one in which earlier releases have passed their tests.
+# The one in which the previous release has passed its tests.
 ENVIRONMENT = {
     "LANG": "C.UTF-8", "TZ": "UTC", "PADDOCK_TRAINING_DELAY": "never"}
 # The process groups of the classes that run.
 RUNNING: set[int] = set()
+# For each top package: its directory, and the module with its class path.
+PLACES = {
+    "shell": ("shell", "test-cluster/shell"),
+    "cluster": ("test-cluster/tests", "test-cluster/tests")}
 
 
 @dataclass(frozen=True)
 class Job:
-    """A test class. The module gives it its class path."""
+    """A test class, with the methods to run. Without any, all run."""
 
     name: str
-    directory: str
-    module: str
-    is_timed: bool
-    has_release_tests: bool
+    methods: tuple[str, ...]
+
+    def place(self) -> tuple[str, str]:
+        return PLACES[self.name.partition(".")[0]]
+
+    def is_timed(self, judge: Path) -> bool:
+        source = self.name.replace(".", "/") + ".java"
+        tests = judge / self.place()[0] / "src/test/java/io/paddock"
+        return '@Tag("timed")' in (tests / source).read_text()
 
 
-def find_jobs(judge: Path, pattern: str) -> list[Job]:
-    jobs = []
-    for directory in ("shell", "testing", "test-cluster/tests"):
-        classes = black_box.read(judge, directory)
-        for test in classes.chosen():
-            code = classes.code[test]
-            # This module gives them Paddock instead of ZooKeeper.
-            module = ("test-cluster/shell" if b"/shell/OnAServer;" in code
-                      else directory)
-            name = test.removeprefix("io/paddock/").replace("/", ".")
-            jobs.append(Job(name, directory, module, b"\0\5timed" in code,
-                            b"\0\7release" in code))
-    return [job for job in jobs if re.search(pattern, job.name)]
+def rows_of(text: str) -> list[str]:
+    return [line for line in text.splitlines()
+            if line and not line.startswith("#")]
+
+
+def read_jobs(text: str, pattern: str) -> list[Job]:
+    methods: dict[str, list[str]] = {}
+    for row in rows_of(text):
+        name, *method = row.split("#")
+        methods.setdefault(name, []).extend(method)
+    return [Job(name, tuple(chosen)) for name, chosen in methods.items()
+            if re.search(pattern, name)]
 
 
 def require_judged_product(stage: Stage) -> None:
@@ -65,11 +75,10 @@ def require_judged_product(stage: Stage) -> None:
     commands: list[list[str | Path]] = [
         [stage.home / "bin" / script, "--version"]
         for script in ("start-server.sh", "shell.sh")]
-    for module in ("shell", "test-cluster/shell", "test-cluster/tests"):
+    for module in ("test-cluster/shell", "test-cluster/tests"):
         java = [*JAVA, "-cp", join(stage.class_path(module))]
         commands.append([*java, "io.paddock.shell.Shell", "--version"])
-        if module != "shell":
-            commands.append([*java, "io.paddock.server.Main", "--version"])
+        commands.append([*java, "io.paddock.server.Main", "--version"])
     for command in commands:
         answer = output(*command)
         if version not in answer.split():
@@ -81,7 +90,7 @@ def require_judged_product(stage: Stage) -> None:
 def fetch_launcher(stage: Stage) -> Path:
     """Returns JUnit's console launcher in the judge's version."""
     version = next(
-        jar.parent.name for jar in stage.class_path("shell")
+        jar.parent.name for jar in stage.class_path("test-cluster/shell")
         if jar.name.startswith("junit-platform-commons-"))
     name = "junit-platform-console-standalone"
     launcher = stage.judge / f"{name}-{version}.jar"
@@ -94,37 +103,37 @@ def fetch_launcher(stage: Stage) -> Path:
 
 
 def run(job: Job, stage: Stage, launcher: Path) -> list[Test]:
-    """The group "release" gets its own servers, as in the judge's checks."""
     began = time.monotonic()
     reports = stage.home / "reports" / job.name
-    tests = run_group(job, stage, launcher, "--exclude-tag=release", reports)
-    if job.has_release_tests:
-        tests += run_group(
-            job, stage, launcher, "--include-tag=release", reports / "release")
-    tests = tests or [Test(job.name, "failed", "none of its tests ran")]
-    print(f"{job.name}: {count(tests)} in {time.monotonic() - began:.0f} s",
-          flush=True)
-    return tests
-
-
-def run_group(job: Job, stage: Stage, launcher: Path, group: str,
-              reports: Path) -> list[Test]:
     reports.mkdir(parents=True)
+    directory, module = job.place()
     command = [
         *JAVA, f"-Dcluster.archives={stage.home}/archives",
         "-Djunit.jupiter.execution.timeout.default=90m",
-        "-cp", join([*stage.class_path(job.module), launcher]),
+        "-cp", join([*stage.class_path(module), launcher]),
         "org.junit.platform.console.ConsoleLauncher", "execute",
-        "--disable-ansi-colors", "--include-engine=junit-jupiter", group,
-        f"--reports-dir={reports}", f"--select-class=io.paddock.{job.name}"]
+        "--disable-ansi-colors", "--include-engine=junit-jupiter",
+        f"--reports-dir={reports}", f"--select-class=io.paddock.{job.name}",
+        *(f"--include-methodname=.*#{method}" for method in job.methods)]
     with open(reports / "output.log", "w") as log, subprocess.Popen(
-            command, cwd=stage.home / job.directory, start_new_session=True,
+            command, cwd=stage.home / directory, start_new_session=True,
             env=os.environ | ENVIRONMENT, stdin=subprocess.DEVNULL,
             stdout=log, stderr=log) as process:
         RUNNING.add(process.pid)
         process.wait()
         end(process.pid)
-    return read_report(job.name, reports / "TEST-junit-jupiter.xml")
+    tests = read_report(job.name, reports / "TEST-junit-jupiter.xml")
+    tests += absent(job, tests)
+    print(f"{job.name}: {count(tests)} in {time.monotonic() - began:.0f} s",
+          flush=True)
+    return tests
+
+
+def absent(job: Job, tests: list[Test]) -> list[Test]:
+    """Returns a failure for each listed class or method that has not run."""
+    listed = [f"{job.name}.{method}" for method in job.methods] or [job.name]
+    return [Test(name, "failed", "it has not run") for name in listed
+            if not any(test.name.startswith(name) for test in tests)]
 
 
 def end(group: int) -> None:
@@ -143,7 +152,8 @@ def run_all(jobs: list[Job], stage: Stage, parallel: int) -> list[Test]:
         try:
             for found in pool.map(
                     lambda job: run(job, stage, launcher),
-                    [job for job in jobs if job.is_timed == is_timed]):
+                    [job for job in jobs
+                     if job.is_timed(stage.judge) == is_timed]):
                 tests += found
         finally:
             pool.shutdown(wait=False, cancel_futures=True)
@@ -167,14 +177,13 @@ def count(tests: list[Test]) -> str:
                      for outcome, number in sorted(outcomes.items()))
 
 
-def read_corrected(text: str, commit: str) -> set[str]:
-    """Returns the tests of this judge that must fail."""
-    rows = [line.split("\t") for line in text.splitlines()
-            if line and not line.startswith("#")]
-    for row in rows:
-        if len(row) != 3 or not all(row):
-            sys.exit(f"Expected a commit, a test and a wrong result: {row}")
-    return {test for judge, test, _ in rows if commit.startswith(judge)}
+def read_corrected(text: str, changelog: str) -> set[str]:
+    """Returns the tests that must fail."""
+    rows = [row.partition("\t") for row in rows_of(text)]
+    for test, _, words in rows:
+        if not words or words not in changelog:
+            sys.exit(f"The changelog does not name the break of {test}.")
+    return {test for test, _, _ in rows}
 
 
 def problems(tests: list[Test], corrected: set[str]) -> list[str]:
@@ -192,8 +201,6 @@ def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="bin/check --judge", description=__doc__)
     add = parser.add_argument
-    add("--by", default=PREVIOUS, metavar="COMMIT",
-        help="the release whose tests run (%(default)s)")
     add("--build", metavar="COMMIT|DIRECTORY",
         help="a commit, or a checkout with built packages (this checkout,"
         " after a build)")
@@ -201,7 +208,6 @@ def parse_arguments() -> argparse.Namespace:
         help="only the classes whose names contain this")
     add("--jobs", type=int, default=2, metavar="N",
         help="classes that run at the same time (%(default)s)")
-    add("--list", action="store_true", help="only print the classes")
     return parser.parse_args()
 
 
@@ -219,16 +225,13 @@ def main() -> int:
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     for variable in [name for name in os.environ if name.startswith("LC_")]:
         del os.environ[variable]
-    judge = built(arguments.by)
-    jobs = find_jobs(judge, arguments.only)
-    if arguments.list:
-        print(*(job.name for job in jobs), sep="\n")
-        return 0
-    corrected = read_corrected(CORRECTED.read_text(), judge.name)
+    jobs = read_jobs(JUDGING.read_text(), arguments.only)
+    corrected = read_corrected(CORRECTED.read_text(), CHANGELOG.read_text())
     if arguments.only:
         corrected = {test for test in corrected if any(
             test.startswith((job.name + ".", job.name + "$")) for job in jobs)}
-    stage = Stage(ROOT / "target/judge", judge, find_judged(arguments.build))
+    stage = Stage(ROOT / "target/judge", built(PREVIOUS),
+                  find_judged(arguments.build))
     stage.create()
     require_judged_product(stage)
     tests = run_all(jobs, stage, arguments.jobs)

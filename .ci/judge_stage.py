@@ -13,11 +13,11 @@ CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
 BUILD = [
     "mvn", "-B", "-q", "-Dunchecked", "-Dmaven.test.skip=false", "-DskipTests",
     "-Dapplications.skip=true", "-Dmdep.outputFile=target/class-path", "-am",
-    "-pl", "test-cluster/tests,test-cluster/shell,testing",
+    "-pl", "test-cluster/tests,test-cluster/shell",
     "package", "dependency:build-classpath"]
 OF_THE_JUDGE = [
     "README.md", "CHANGELOG.md", "docs", "examples", "shell/src/test",
-    "testing/src/test", "test-cluster/programs", "test-cluster/tests/src",
+    "test-cluster/programs", "test-cluster/tests/src",
     "test-cluster/tests/target/test-classes",
     "test-cluster/compare/src/test/resources/kafka-pom.xml",
     "test-cluster/faults/src/test/applications/kafka/pom.xml"]
@@ -27,7 +27,7 @@ OF_THE_JUDGED = [
     "raft/ratis/changes.txt",
     ".dockerignore", "dist/src", "dist/notices/target",
     "dist/target/dependencies.txt", "dist/target/paddock-{}.tar.gz",
-    "dist/target/paddock_{}_all.deb", "dist/target/paddock-testing-{}.jar"]
+    "dist/target/paddock_{}_all.deb"]
 PROGRAMS = "test-cluster/tests/target"
 TEST_CODE = re.compile(r"paddock-test-kit-.*|.*-tests\.jar")
 KIT = "io.paddock.cluster.ensemble"
@@ -143,17 +143,11 @@ class Stage:
         jars = by_artifact([
             jar for jar in map(Path, listed) if TEST_CODE.fullmatch(jar.name)
             or not jar.is_relative_to(self.judge)])
-        if module == "testing":
-            jars |= by_artifact(list(self.home.glob("dist/target/*.jar")))
-        else:
-            jars |= by_artifact(self.jars("shell"))
-        first = []
-        if module.startswith("test-cluster"):
-            jars |= by_artifact(self.jars("server"))
-            # The server has its own binding.
-            jars.pop("slf4j-nop", None)
-            first = [self.home / "embedding"]
-        return [*first, target / "test-classes", *jars.values()]
+        jars |= by_artifact([*self.jars("shell"), *self.jars("server")])
+        # The server has its own binding.
+        jars.pop("slf4j-nop", None)
+        return [self.home / "embedding", target / "test-classes",
+                *jars.values()]
 
 
 def jars_in(directory: Path) -> list[Path]:

@@ -4,41 +4,30 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from black_box import Classes
-from judge import CORRECTED, PREVIOUS, problems, read_corrected, read_report
+from judge import (CHANGELOG, CORRECTED, JUDGING, Job, absent, problems,
+                   read_corrected, read_jobs, read_report)
 from judge_stage import by_artifact
 from report import Test
 
-TEST = b"Lorg/junit/jupiter/api/Test; "
-SHELL = b"io/paddock/shell/Shell "
-PLANNER = b"io/paddock/shell/provision/Planner "
 PASSED = Test("a", "passed", "")
 FAILED = Test("b", "failed", "why")
 
 
-def is_chosen(test: bytes, helper: bytes = b"") -> bool:
-    code = {"io/paddock/ATest": TEST + test + b"io/paddock/Helper",
-            "io/paddock/Helper": helper}
-    library = {"io/paddock/testing/TestingServer"}
-    return Classes(code, library).chosen() == ["io/paddock/ATest"]
-
-
 class ChoiceTest(unittest.TestCase):
-    def test_an_entry_point_or_a_script_makes_a_black_box_test(self) -> None:
-        for way in (SHELL, b"../bin/x ", b"io/paddock/testing/TestingServer "):
-            self.assertTrue(is_chosen(way))
-            self.assertTrue(is_chosen(b"", way))
+    def test_the_methods_of_a_class_run_together(self) -> None:
+        text = "# comment\na.One#x\n\na.Two\na.One#y\nb.Three\n"
 
-    def test_a_test_that_reaches_no_product_is_left_out(self) -> None:
-        self.assertFalse(is_chosen(b""))
+        self.assertEqual(read_jobs(text, r"a\."),
+                         [Job("a.One", ("x", "y")), Job("a.Two", ())])
 
-    def test_another_class_of_the_product_excludes_a_test(self) -> None:
-        self.assertFalse(is_chosen(SHELL + PLANNER))
-        self.assertFalse(is_chosen(SHELL, PLANNER))
+    def test_a_listed_test_that_does_not_run_has_failed(self) -> None:
+        ran = [Test("a.One.x[1]", "passed", "")]
 
-    def test_the_helpers_of_a_test_of_a_page_do_not_count(self) -> None:
-        self.assertTrue(is_chosen(SHELL + b"docs/a.md ", PLANNER))
-        self.assertFalse(is_chosen(SHELL + b"docs/a.md " + PLANNER))
+        missing = [*absent(Job("a.One", ("x", "y")), ran),
+                   *absent(Job("a.Two", ()), [])]
+
+        self.assertEqual([(test.name, test.outcome) for test in missing],
+                         [("a.One.y", "failed"), ("a.Two", "failed")])
 
 
 class VerdictTest(unittest.TestCase):
@@ -61,15 +50,19 @@ class VerdictTest(unittest.TestCase):
 
         self.assertEqual((test.name, test.outcome), ("ATest", "failed"))
 
-    def test_a_row_counts_only_for_its_judge_and_needs_a_reason(self) -> None:
-        text = "# comment\nabc\tone\twrong\ndef\ttwo\twrong\n"
+    def test_a_row_needs_words_of_the_changelog(self) -> None:
+        changelog = "- Quote the path."
 
-        self.assertEqual(read_corrected(text, "abc123"), {"one"})
-        self.assertRaises(SystemExit, read_corrected, "abc\tone\t\n", "abc")
+        self.assertEqual(read_corrected("one\tQuote the", changelog), {"one"})
+        for row in ("one", "one\t", "one\tother words"):
+            self.assertRaises(SystemExit, read_corrected, row, changelog)
 
-    def test_the_list_is_well_formed(self) -> None:
-        for name in read_corrected(CORRECTED.read_text(), PREVIOUS):
-            self.assertRegex(name, r"^[\w.]+Test[.$]\S+$")
+    def test_each_row_is_about_a_judging_test(self) -> None:
+        classes = tuple(job.name for job in read_jobs(JUDGING.read_text(), ""))
+        rows = read_corrected(CORRECTED.read_text(), CHANGELOG.read_text())
+
+        self.assertEqual(
+            [name for name in rows if not name.startswith(classes)], [])
 
 
 class ClassPathTest(unittest.TestCase):
