@@ -28,15 +28,6 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
     /** The commit of release 0.7.0, the only one with which this build's servers can run. */
     public static final String PREVIOUS = "53952c10";
 
-    /** Release 0.1.0. */
-    public static final String FIRST = "dacba5e";
-
-    /** Release 0.3.0. */
-    public static final String THIRD = "f4f746e2";
-
-    /** Release 0.4.0. */
-    public static final String FOURTH = "01f79651";
-
     private static final String ERROR_PRONE = "<arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>";
 
     /** A build without arguments for its JVMs. */

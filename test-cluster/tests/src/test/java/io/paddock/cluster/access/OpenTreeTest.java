@@ -18,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.acl.DigestIds;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
-import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.wire.RawClient;
@@ -31,7 +30,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.CreateMode;
@@ -323,44 +321,6 @@ final class OpenTreeTest {
                             "save",
                             folder.resolve("none").toString()))
                     .contains("admin.snapshot.enabled=false");
-        }
-    }
-
-    @Test
-    void znodesOfAnEarlierReleaseAtReservedPathsDoNoHarm() throws Exception {
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(SETTINGS)) {
-            ServerProcess server = ensemble.server(1);
-            server.install(Optional.of(ReleasedBuild.of(ReleasedBuild.FIRST)));
-            server.start();
-            server.awaitServing(soon());
-            try (OfficialClient client = connect(ensemble)) {
-                for (String path :
-                        List.of("/kafka", "/old", ROOT, ROOT + "/tree", ROOT + "/tree/kafka", ROOT + "/tree/old")) {
-                    client.zookeeper()
-                            .create(path, "product=other".getBytes(UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-                }
-            }
-            server.stop();
-            server.install(Optional.empty());
-            server.start();
-            server.awaitServing(soon());
-            awaitFormat(server);
-
-            try (OfficialClient client = connect(ensemble)) {
-                ZooKeeper zookeeper = client.zookeeper();
-                assertThat(new String(zookeeper.getData(ROOT, false, null), UTF_8))
-                        .contains("product=paddock")
-                        .doesNotContain("delete.tree");
-                zookeeper.delete(ROOT + "/tree/kafka", -1);
-                assertThatThrownBy(() -> zookeeper.delete(ROOT + "/tree/kafka", -1))
-                        .isInstanceOf(KeeperException.NoNodeException.class);
-                EmbeddedShell.outputOf(ensemble.connectString(), "deleteall", "/old");
-                assertThat(zookeeper.getChildren(ROOT + "/tree", false)).containsExactly("old");
-                EmbeddedShell.outputOf(ensemble.connectString(), "deleteall", ROOT);
-
-                assertThat(zookeeper.getChildren("/", false)).containsExactlyInAnyOrder("kafka", "zookeeper");
-                assertThat(zookeeper.getChildren("/zookeeper", false)).containsExactlyInAnyOrder("config", "quota");
-            }
         }
     }
 }
