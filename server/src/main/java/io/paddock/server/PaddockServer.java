@@ -1,5 +1,6 @@
 package io.paddock.server;
 
+import io.paddock.server.ensemble.OlderEnsembleCheck;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.clients.OperatorSecret;
 import io.paddock.outcome.ErrorCode;
@@ -150,6 +151,7 @@ public final class PaddockServer implements AutoCloseable {
         this.scope = scope;
         statistics = new ServerStatistics(host.droppedLogMessages());
         operatorLogins = new OperatorLogins(config.periods().secret(), System::nanoTime);
+        OlderEnsembleCheck.beforeStart(config);
         data = lockDirectories();
         retirement = new Retirement(config);
         budget = new MemoryBudget(config.limits().clientBytesMax());
@@ -283,7 +285,7 @@ public final class PaddockServer implements AutoCloseable {
         });
         ConfigNode configNode = new ConfigNode(published);
         EnsembleDuties ensemble = new EnsembleDuties(
-                config.ensemble(), membership, replication, published, configNode, threads.operations());
+                config.ensemble(), membership, replication, published, configNode, threads.operations(), fatal);
         ports.operators().probes().explainWith(replication::obstacle);
         return new Replicated(published, changes, connections, replication, configNode, ensemble);
     }

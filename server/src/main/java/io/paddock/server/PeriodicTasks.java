@@ -69,6 +69,7 @@ record PeriodicTasks(ServerConfig config, ServerTimer timer, ServerThreads threa
         });
         if (!config.ensemble().isStandalone()) {
             required("compare the digests", config.periods().digests().toMillis(), divergence::compare);
+            required("check the format of the leader", SECOND_MS, ensemble::checkLeader);
             required("raise the marks", config.periods().digests().toMillis(), ensemble::raiseMarks);
             optional("follow the file with the server.N lines", SECOND_MS, threads.files(), ensemble::followFiles);
         }

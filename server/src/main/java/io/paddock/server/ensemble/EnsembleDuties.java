@@ -1,5 +1,11 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.raft.FatalHandler;
+import io.paddock.server.ensemble.peer.PeerStatuses;
+import io.paddock.command.EnsembleFormat;
+import java.util.concurrent.CompletableFuture;
+import java.util.OptionalInt;
+import java.util.List;
 import io.paddock.command.FormatFeature;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
@@ -37,6 +43,9 @@ public final class EnsembleDuties {
     /** Releases, members and the znode change only with a start, a log entry or new lines, which end the idle time. */
     private static final Duration IDLE_PERIOD = Duration.ofMinutes(1);
 
+    private final int self;
+    private final FatalHandler fatal;
+    private final PeerChannel peers;
     private final boolean isStandalone;
     private final Admission admission;
     private final PublishedState published;
@@ -57,6 +66,7 @@ public final class EnsembleDuties {
     private final BooleanSupplier isDue;
     private final SingleFlight leading = new SingleFlight();
     private long markedZxid;
+    private CompletableFuture<Void> leaderCheck = CompletableFuture.allOf();
 
     /** Whether the last run has left work. */
     private volatile boolean hasOpenWork;
@@ -70,10 +80,12 @@ public final class EnsembleDuties {
             Replication replication,
             PublishedState published,
             ConfigNode config,
-            ExecutorService worker) {
-        int self = membership.id();
+            ExecutorService worker,
+            FatalHandler fatal) {
+        this.self = membership.id();
+        this.fatal = fatal;
         this.isStandalone = settings.isStandalone();
-        PeerChannel peers = membership.peers();
+        this.peers = membership.peers();
         this.admission = membership.admission();
         this.published = published;
         this.leadsNewEnsemble = replication::leadsNewEnsemble;
@@ -139,6 +151,23 @@ public final class EnsembleDuties {
     /** Waits until the ensemble can spare this server, for {@code paddock.stopWaitSeconds} at most. The thread that stops it. */
     public void awaitStop() throws InterruptedException {
         stopWait.await();
+    }
+
+    /** Exits if the other servers have started after this one, and formed an ensemble that it must not join. */
+    public void checkLeader() {
+        OptionalInt leader = leadership.leader();
+        if (isRaised() || leader.isEmpty() || leader.getAsInt() == self || !leaderCheck.isDone()) {
+            return;
+        }
+        leaderCheck = OlderEnsembleCheck.confirmedObstacle(
+                        peers.clusterId(), () -> PeerStatuses.of(List.of(leader.getAsInt()), peers::status))
+                .thenAccept(obstacle -> obstacle.filter(reason -> !isRaised())
+                        .ifPresent(reason -> fatal.halt(reason, new IllegalStateException(reason))))
+                .toCompletableFuture();
+    }
+
+    private boolean isRaised() {
+        return published.machine().format() >= EnsembleFormat.OLDEST_WRITTEN;
     }
 
     /** Lets the other servers recognise older copies of this server's data. On every server. */

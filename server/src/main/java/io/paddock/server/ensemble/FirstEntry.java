@@ -4,7 +4,6 @@ import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.command.EntryCodec;
-import io.paddock.command.FormatFeature;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
@@ -21,9 +20,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The entry that a new leader puts into the log before it takes writes: the cluster ID, if the state lacks it, and
- * the newest format for a new ensemble. So both precede the first session. The entry does not pass the batcher, so it is never sent again in a later term. If it is lost, so is the leadership, and the
- * next leader decides anew.
+ * The entry that a new leader puts into the log before it takes writes. It has the cluster ID, if the state lacks one. It
+ * also raises the format: to the newest one for a new ensemble, and otherwise to the oldest one that this release writes.
+ * So no request of a client is applied in an older format, and the rest of the server need not ask for it.
+ *
+ * <p>The entry does not pass the batcher, so it is never sent again in a later term. If it is lost, so is the leadership,
+ * and the next leader decides anew.
  *
  * @param clockMs the time of the log
  */
@@ -38,17 +40,15 @@ record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
      */
     void submit(int self, CoordinationMachine state) {
         List<byte[]> batches = new ArrayList<>();
-        // Only a new ensemble can have groups before their format. It keeps out releases that count majorities.
-        boolean needsFormat =
-                RaftMember.votes(raft.members()).hasGroups() && !FormatFeature.GROUPS.isIn(state.format());
-        if (needsFormat) {
-            LOG.info("the ensemble begins with groups, so it writes format {} from now on", EnsembleFormat.CURRENT);
+        int wanted = FormatAgreement.isNew(state) && othersKnowFormat(self)
+                ? EnsembleFormat.CURRENT
+                : EnsembleFormat.OLDEST_WRITTEN;
+        if (state.format() < wanted && state.position().zxid() > 0) {
+            LOG.info("raising the format of the ensemble from {} to {}", state.format(), wanted);
         }
-        if (needsFormat || (FormatAgreement.isNew(state) && othersKnowFormat(self))) {
-            for (int format = EnsembleFormat.FIRST + 1; format <= EnsembleFormat.CURRENT; format++) {
-                batches.add(ControlCodec.encode(new ControlRecord.RequestFormat(format)));
-                batches.add(ControlCodec.encode(new ControlRecord.SetFormat(format)));
-            }
+        for (int format = state.format() + 1; format <= wanted; format++) {
+            batches.add(ControlCodec.encode(new ControlRecord.RequestFormat(format)));
+            batches.add(ControlCodec.encode(new ControlRecord.SetFormat(format)));
         }
         long clusterId = peers.clusterId();
         if (!ClusterId.isNamed(clusterId)) {

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.replica;
 
+import io.paddock.command.ClusterMetadata;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
 import io.paddock.command.FormatFeature;
@@ -131,15 +132,17 @@ public final class Replica implements ReplicatedState {
     @Override
     public void apply(byte[] bytes, long term, long index) {
         Entry entry = prepare(bytes, index);
-        long clusterId = published.machine().metadata().clusterId();
+        ClusterMetadata before = published.machine().metadata();
         Decision decision = applier.apply(entry, term, index);
         changes.ifPresent(feed -> feed.applied(decision, published.machine().position(), bytes.length));
         // Still within this entry, because writing its changes may be what uses up the heap.
         published.store().awaitRoom();
         fatalEntries.end();
         formats.require(published.machine().format());
-        if (published.machine().metadata().clusterId() != clusterId) {
+        ClusterMetadata after = published.machine().metadata();
+        if (after.clusterId() != before.clusterId() || after.format() != before.format()) {
             // Clients write in later entries. After a crash without the ID, this server could join another ensemble.
+            // Without the format, it would take its ensemble for one that is not upgraded yet.
             published.store().flush();
         }
     }

@@ -6,6 +6,7 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.command.EnsembleFormat;
 import io.paddock.cluster.checker.ReplicaChecker;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -52,6 +53,10 @@ final class StoredDataTest {
             start(ensemble.servers());
 
             assertTree(ensemble.servers(), data.lines("tree"));
+            for (ServerProcess server : ensemble.servers()) {
+                assertThat(server.metrics()).containsEntry("zk_format", String.valueOf(EnsembleFormat.OLDEST_WRITTEN));
+                assertThat(server.dataFolder().resolve("seen-servers")).doesNotExist();
+            }
             assertThatNumbersAndQuotasContinue(ensemble.server(1));
             assertThatTheSessionOwnsItsEphemerals(ensemble.server(2), data.lines("session"));
             assertThatThePastReplaysOldEntries(ensemble.server(3));
@@ -86,8 +91,7 @@ final class StoredDataTest {
         try (LocalEnsemble ensemble = new StoredData("0.1.0-reserved-paths")
                 .prepare(EnsembleSettings.of(ServerKind.PADDOCK, 1)
                         .embedded()
-                        .withJvmArgument(StoredData.SUPER_DIGEST)
-                        .withConfig("paddock.finalizeUpgrades", "true"))) {
+                        .withJvmArgument(StoredData.SUPER_DIGEST))) {
             start(ensemble.servers());
 
             try (OfficialClient client = StoredData.connect(ensemble.connectString())) {
