@@ -49,23 +49,6 @@ class HaltTest {
     }
 
     @Test
-    void theSpareSegmentOfTheFirstReleaseIsDeleted() throws IOException {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
-            TestNode only = ensemble.leader();
-            only.write("before");
-            only.stop();
-            Path spare = Files.write(newestSegment().resolveSibling("next_segment"), new byte[100]);
-
-            only.start(StartMode.FOUNDING);
-
-            ensemble.leader();
-            assertThat(only.write("after")).isEqualTo(SubmitOutcome.APPLIED);
-            assertThat(only.state().entries()).containsExactly("before", "after");
-            assertThat(spare).doesNotExist();
-        }
-    }
-
-    @Test
     void aTornTailIsCutOff() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
             TestNode only = ensemble.leader();

@@ -47,7 +47,7 @@ final class FailedStartTest {
     Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"diverged", "store-1/LOCK/obstacle", "skipped-entries"})
+    @ValueSource(strings = {"store-1/LOCK/obstacle", "skipped-entries"})
     void aServerStartsAfterAFileHasMadeItsStartFail(String name) throws Exception {
         Path obstacle = directory.resolve(name);
         Files.createDirectories(obstacle.getParent());

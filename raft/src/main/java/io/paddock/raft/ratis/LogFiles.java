@@ -80,12 +80,6 @@ final class LogFiles {
         }
     }
 
-    /** Deletes the empty segment that the first release prepared in advance. */
-    static void deleteSpare(Path directory) throws IOException {
-        Files.deleteIfExists(directory.resolve("next_segment"));
-        Files.deleteIfExists(directory.resolve("next_segment.unfinished"));
-    }
-
     /** Deletes all segments. When this returns, they are gone after a power loss too. */
     static void deleteAll(Path directory) throws IOException {
         List<Segment> segments = segments(directory);

@@ -29,7 +29,6 @@ public final class StartupCheck {
     /** Returns the position of the checkpoint that Ratis begins after. */
     public LogPosition run() throws IOException {
         SnapshotInstallation.complete(snapshots, settings.logDirectory(), state.applied());
-        LogFiles.deleteSpare(settings.logDirectory());
         // Ratis would take the members of the configuration for a corrupt file, and those may have been replaced.
         MetadataFiles metadata = new MetadataFiles(settings.logDirectory());
         metadata.members();
@@ -49,7 +48,7 @@ public final class StartupCheck {
                     + " but the log in " + settings.logDirectory() + " ends at entry " + log.last());
         }
         if (!log.isEmpty() && log.last() < newest.index()) {
-            // The first release installs a snapshot before it purges the log. The next entry could not follow this log.
+            // The snapshot has all entries of this log, and the next entry could not follow its end.
             LogFiles.deleteAll(settings.logDirectory());
             return newest;
         }

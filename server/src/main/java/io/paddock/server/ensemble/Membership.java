@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.server.ensemble.admission.EarlierFiles;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.FatalHandler;
@@ -117,8 +118,10 @@ public record Membership(
         RaftSettings raft =
                 MembershipFactory.raft(config, RecordFile.serverAt(data.root()), data.log(), keys, listed.moved());
         new UnusedStandalone(data, raft, own).renew();
+        RecordFile recordFile = new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId());
+        EarlierFiles.convert(recordFile, raft.logDirectory());
         Admission admission = new Admission(
-                new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId()),
+                recordFile,
                 diskOf(raft, own),
                 new AdmissionHost(
                         raft, AdmissionHost.options(config, own.isKnownToBeNew()), listed, own, fatal, restart));

@@ -1,15 +1,52 @@
 package io.paddock.server.ensemble.admission;
 
+import java.util.List;
+import java.util.ArrayList;
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.ensemble.admission.ServerRecord.Condition;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
-/** The files in which releases before 0.4.0 keep parts of the {@link ServerRecord}. */
-record EarlierFiles(Path dataDirectory, Path raftDirectory) {
+/**
+ * The files that only earlier releases write. Releases before 0.4.0 keep parts of the {@link ServerRecord} in three files
+ * of their own, and 0.1.0 prepares a log segment in advance. Each start converts and deletes them. Until then, {@link
+ * RecordFile#read} adds their content, so that tools understand a server that has not started since.
+ */
+public final class EarlierFiles {
+    private final Path dataDirectory;
+    private final Path raftDirectory;
+
+    EarlierFiles(RecordFile file) {
+        dataDirectory = file.dataDirectory();
+        raftDirectory = file.raftDirectory();
+    }
+
+    /**
+     * Moves the content of the earlier files into the record, and then deletes them. A complete record makes them
+     * meaningless, so a crash between the two steps does no harm.
+     *
+     * @param logDirectory the directory with the segments of the log
+     */
+    public static void convert(RecordFile file, Path logDirectory) throws IOException {
+        EarlierFiles earlier = new EarlierFiles(file);
+        List<Path> parts = new ArrayList<>();
+        for (Path part : List.of(earlier.seenServers(), earlier.votesAfterTerm(), earlier.diverged())) {
+            if (DurableFiles.exists(part)) {
+                parts.add(part);
+            }
+        }
+        if (!parts.isEmpty()) {
+            file.write(file.read());
+        }
+        for (Path part : parts) {
+            Files.delete(part);
+            DurableFiles.forceDirectory(part.getParent());
+        }
+        Files.deleteIfExists(logDirectory.resolve("next_segment"));
+        Files.deleteIfExists(logDirectory.resolve("next_segment.unfinished"));
+    }
+
     private Path seenServers() {
         return dataDirectory.resolve("seen-servers");
     }
@@ -62,23 +99,5 @@ record EarlierFiles(Path dataDirectory, Path raftDirectory) {
 
     private static ServerRecord outdated(ServerRecord record, String reason) {
         return record.loss().isPresent() ? record : record.with(Condition.OUTDATED, reason);
-    }
-
-    /** Leaves only the files that keep an earlier release from serving or voting with this record. */
-    void update(ServerRecord record) throws IOException {
-        Files.deleteIfExists(seenServers());
-        keep(diverged(), record.loss().filter(reason -> record.condition() == Condition.FENCED));
-        keep(votesAfterTerm(), record.loss().map(reason -> String.valueOf(Long.MAX_VALUE)));
-    }
-
-    private static void keep(Path file, Optional<String> content) throws IOException {
-        if (content.isEmpty()) {
-            if (Files.deleteIfExists(file)) {
-                DurableFiles.forceDirectory(file.getParent());
-            }
-        } else if (DurableFiles.exists(file.getParent())
-                && !RecordFile.textOf(file).equals(content)) {
-            DurableFiles.replace(file, content.get().getBytes(StandardCharsets.UTF_8));
-        }
     }
 }

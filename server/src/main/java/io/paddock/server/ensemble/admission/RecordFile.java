@@ -11,8 +11,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The file {@code identity} with the {@link ServerRecord}, see docs/internals/formats.md. Earlier releases read the keys that they
- * know, and drop the others when they write it.
+ * The file {@code identity} with the {@link ServerRecord}, see docs/internals/formats.md.
  *
  * @param dataDirectory {@code dataDir}
  * @param raftDirectory the directory {@code raft} in {@code dataLogDir}
@@ -81,7 +80,7 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
     }
 
     private EarlierFiles earlierFiles() {
-        return new EarlierFiles(dataDirectory, raftDirectory);
+        return new EarlierFiles(this);
     }
 
     private void check(Fields fields, String key, String expected) throws IOException {
@@ -91,7 +90,7 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
         }
     }
 
-    /** Reads the keys that earlier releases write too. */
+    /** Reads the keys that every release has written, and those that 0.3.0 has added. */
     private static ServerRecord commonPart(Fields fields) {
         long incarnation = fields.number("incarnation");
         // 0.3.0 has no checksum, and writes the cluster ID twice instead. The store replaces a missing one.
@@ -127,7 +126,7 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
                 });
     }
 
-    /** Replaces the record atomically, and then updates the files of earlier releases. */
+    /** Replaces the record atomically. */
     public void write(ServerRecord record) throws IOException {
         RollbackCounters counters = record.counters();
         Fields fields = new Fields();
@@ -157,6 +156,5 @@ public record RecordFile(Path dataDirectory, Path raftDirectory, String cluster,
         fields.put("localOperators", true);
         logMark().update(record);
         DurableFiles.replace(dataDirectory.resolve(NAME), fields.checkedBytes());
-        earlierFiles().update(record);
     }
 }

@@ -234,10 +234,9 @@ final class MigrationRollback {
         ServerRecord identity = identity(raft);
         boolean hasLog = RaftNode.logContent(raft) == LogContent.ENTRIES;
         Optional<String> loss = identity.loss().or(() -> hasLog ? Optional.empty() : Optional.of("its log is missing"));
-        for (String name : List.of("diverged", "store-is-damaged")) {
-            if (loss.isEmpty() && DurableFiles.exists(data.root().resolve(name))) {
-                loss = Optional.of("see " + data.root().resolve(name));
-            }
+        Path damageNote = data.root().resolve("store-is-damaged");
+        if (loss.isEmpty() && DurableFiles.exists(damageNote)) {
+            loss = Optional.of("see " + damageNote);
         }
         if (loss.isPresent()) {
             throw new UnusableData("it lacks a part of its data: " + loss.get());

@@ -38,7 +38,10 @@ final class EarlierFilesTest {
         write("raft/votes-after-term", "7");
         write("diverged", "its tree differs\n");
 
-        file().write(readWith("identity", IDENTITY));
+        write("raft/next_segment", "");
+        write("identity", IDENTITY);
+
+        EarlierFiles.convert(file(), directory.resolve("raft"));
 
         ServerRecord record = file().read();
         assertThat(record.clusterId()).isEqualTo(0xabd);
@@ -48,10 +51,6 @@ final class EarlierFilesTest {
         assertThat(record.termMin()).isEqualTo(7);
         assertThat(record.condition()).isEqualTo(Condition.FENCED);
         assertThat(record.reason()).isEqualTo("its tree differs");
-        assertThat(directory.resolve("diverged")).as("for an earlier release").hasContent("its tree differs");
-        assertThat(directory.resolve("raft/votes-after-term")).hasContent(String.valueOf(Long.MAX_VALUE));
-
-        file().write(record.with(Condition.SOUND, ""));
         assertThat(directory.toFile().list()).containsOnly("identity", "raft");
         assertThat(directory.resolve("raft")).isEmptyDirectory();
     }
@@ -63,6 +62,9 @@ final class EarlierFilesTest {
 
         assertThat(readWith("raft/votes-after-term", String.valueOf(Long.MAX_VALUE)))
                 .isEqualTo(record);
+        EarlierFiles.convert(file(), directory.resolve("raft"));
+        assertThat(file().read()).isEqualTo(record);
+        assertThat(directory.resolve("raft")).isEmptyDirectory();
     }
 
     @Test
