@@ -83,11 +83,9 @@ public final class OperatorRequest {
     /** Returns the failure of a request that the server has refused with NoAuth, with the setting that decides. */
     public static ShellFailure refusal(OtherSession server, String name) throws KeeperException, InterruptedException {
         String kind = name.replaceFirst("/.*", "");
-        Map<String, String> rights = rights(server);
+        Map<String, String> rights = ServerExtension.values(server.zooKeeper().getData(ROOT + "/rights", false, null));
         String message;
-        if (rights.isEmpty()) {
-            message = "Only a client with all permissions on / may do this: log in with --auth";
-        } else if (rights.getOrDefault(kind + ".enabled", "").equals("false")) {
+        if (rights.getOrDefault(kind + ".enabled", "").equals("false")) {
             message = "The server refuses this for everybody, because it runs with admin." + kind + ".enabled=false";
         } else if (rights.getOrDefault("operator", "").equals("true")
                 && List.of("snapshot", "backup", "restore", "upload").contains(kind)) {
@@ -100,15 +98,6 @@ public final class OperatorRequest {
             message = NO_OPERATOR;
         }
         return new ShellFailure(ExitStatus.NOT_AUTHORISED, message);
-    }
-
-    /** Returns nothing for an earlier release, where the ACL of the root decides. */
-    private static Map<String, String> rights(OtherSession server) throws KeeperException, InterruptedException {
-        try {
-            return ServerExtension.values(server.zooKeeper().getData(ROOT + "/rights", false, null));
-        } catch (KeeperException.NoNodeException earlierRelease) {
-            return Map.of();
-        }
     }
 
     /** Sends a request. Fails if the server is not Paddock, or the client is not an operator. */

@@ -84,11 +84,7 @@ public final class PurgeCommand implements ShellCommand {
         call.session()
                 .writes()
                 .explain("The servers continue a purge that they have received; 'purge --status' reports on it.");
-        try {
-            OperatorRequest.send(session, "purge", "all");
-        } catch (KeeperException.UnimplementedException earlierFormat) {
-            throw ShellFailure.refused("A purge needs format 7: run 'upgrade finalize' first");
-        }
+        OperatorRequest.send(session, "purge", "all");
     }
 
     private static List<Server> read(OtherSession session) throws KeeperException, InterruptedException {

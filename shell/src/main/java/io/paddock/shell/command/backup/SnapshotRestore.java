@@ -6,7 +6,6 @@ import io.paddock.shell.command.EnsembleServers;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.OperatorRequest;
 import io.paddock.shell.command.ServerReport;
-import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
@@ -18,7 +17,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.time.Instant;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +35,6 @@ final class SnapshotRestore {
     private static final String REQUEST = "restore";
     private static final String UPLOAD = "/zookeeper/restore";
     private static final int PART_BYTES = 256 << 10;
-    private static final int FORMAT = 3;
     /** The highest value of {@code jute.maxbuffer}. */
     private static final int REQUEST_BYTES_LARGEST = 128 << 20;
 
@@ -70,7 +67,7 @@ final class SnapshotRestore {
                 REQUEST_BYTES_LARGEST, znodes -> call.output().lastingProgress("verified " + znodes + " znodes"));
         String upload;
         try (OtherSession server = call.session().openWithoutRoot()) {
-            checkServer(server);
+            requirePaddock(server);
             checkSpace(info);
             Map<String, String> current = OperatorRequest.describe(server, REQUEST);
             if (!call.has("--yes") && !isConfirmed(info, BackupDescription.of(current))) {
@@ -99,17 +96,12 @@ final class SnapshotRestore {
         return ShellFailure.refused("Cannot read " + file.name() + ": " + FileFailures.reason(e));
     }
 
-    private void checkServer(OtherSession server) throws KeeperException, InterruptedException {
-        Map<String, String> features = OperatorRequest.features(server.zooKeeper())
-                .orElseThrow(() -> ShellFailure.refused(
-                        "Only a running Paddock can restore a backup, and this server is not a Paddock server. For"
-                                + " ZooKeeper, start its servers with the data that this command writes: snapshot to-zookeeper "
-                                + CommandLineText.quoted(file.path().toString())
-                                + " FOLDER"));
-        if (Integer.parseInt(features.getOrDefault("format", "1")) < FORMAT) {
+    private void requirePaddock(OtherSession server) throws KeeperException, InterruptedException {
+        if (OperatorRequest.features(server.zooKeeper()).isEmpty()) {
             throw ShellFailure.refused(
-                    "The ensemble still writes the format of an earlier release, which cannot restore a backup:"
-                            + " upgrade all servers, then run 'upgrade finalize'");
+                    "Only a running Paddock can restore a backup, and this server is not a Paddock server. For"
+                            + " ZooKeeper, run 'snapshot to-zookeeper " + file.path()
+                            + " FOLDER' and start its servers with that data");
         }
     }
 
@@ -183,29 +175,20 @@ final class SnapshotRestore {
         }
     }
 
-    /** The server replaces the ACL. An earlier release keeps it, and refuses the first one without a login. */
+    /** The server replaces the ACL. */
     private static void create(OtherSession server, String path, byte[] data)
-            throws KeeperException, InterruptedException {
-        try {
-            create(server, path, data, ZooDefs.Ids.CREATOR_ALL_ACL);
-        } catch (KeeperException.InvalidACLException noLogin) {
-            create(server, path, data, ZooDefs.Ids.OPEN_ACL_UNSAFE);
-        } catch (KeeperException.NoAuthException e) {
-            throw OperatorRequest.refusal(server, REQUEST);
-        }
-    }
-
-    private static void create(OtherSession server, String path, byte[] data, List<ACL> acl)
             throws KeeperException, InterruptedException {
         for (int attempt = 1; ; attempt++) {
             try {
-                server.zooKeeper().create(path, data, acl, CreateMode.PERSISTENT);
+                server.zooKeeper().create(path, data, ZooDefs.Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
                 return;
             } catch (KeeperException.NodeExistsException e) {
                 if (attempt == 1) {
                     throw ShellFailure.refused("Another client is uploading a backup: " + path + " already exists");
                 }
                 return;
+            } catch (KeeperException.NoAuthException e) {
+                throw OperatorRequest.refusal(server, REQUEST);
             } catch (KeeperException.ConnectionLossException e) {
                 if (attempt == ATTEMPTS) {
                     throw e;
@@ -272,22 +255,12 @@ final class SnapshotRestore {
             if (!e.status().equals(ExitStatus.NOT_AUTHORISED)) {
                 throw e;
             }
-            Map<String, String> last = lastRestore(server, upload);
+            Map<String, String> last = ServerExtension.values(OperatorRequest.read(server, "last-restore"));
             if (!last.get("last.upload").equals(upload)) {
                 throw e;
             }
             call.output().remark("The tree now has the ACLs of the backup, under which you are not an operator");
             return last;
-        }
-    }
-
-    /** In an earlier release, only a restore changes who is an operator without a change of the root's ACL. */
-    private static Map<String, String> lastRestore(OtherSession server, String upload)
-            throws KeeperException, InterruptedException {
-        try {
-            return ServerExtension.values(OperatorRequest.read(server, "last-restore"));
-        } catch (KeeperException.NoNodeException earlierRelease) {
-            return Map.of("last.upload", upload, "last.restored", "true");
         }
     }
 

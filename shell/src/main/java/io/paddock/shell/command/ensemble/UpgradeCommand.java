@@ -19,8 +19,6 @@ import org.apache.zookeeper.KeeperException;
 /** Prints the format of each server, and finalizes an upgrade. */
 public final class UpgradeCommand implements ShellCommand {
     private static final String FINALIZE = "finalize";
-    /** Release 0.1.0 has the same version, but does not report it among its features. */
-    private static final String VERSION_OF_0_2_0 = "0.1.0-SNAPSHOT";
 
     private static final String ROW = "%-24s %-14s %6s %9s";
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -56,9 +54,6 @@ public final class UpgradeCommand implements ShellCommand {
             all = finalizeUpgrade(call, all);
         }
         print(call, all);
-        if (all.stream().anyMatch(one -> one.release().equals(VERSION_OF_0_2_0))) {
-            call.output().remark("The servers that report " + VERSION_OF_0_2_0 + " run release 0.2.0");
-        }
         int written = all.stream().mapToInt(Formats::written).min().orElse(0);
         int known = all.stream().mapToInt(Formats::known).min().orElse(0);
         if (written > 0 && known > written) {
@@ -78,18 +73,20 @@ public final class UpgradeCommand implements ShellCommand {
         return all;
     }
 
-    /** The first release does not report its formats. It supports only format 1. */
     private static Formats formats(Invocation call, ServerReport server) throws KeeperException, InterruptedException {
         try (OtherSession session = call.session().openWithoutRoot(server.address())) {
             Optional<Map<String, String>> features = OperatorRequest.features(session.zooKeeper());
             if (features.isEmpty()) {
                 throw ShellFailure.refused(server.name() + " is not a Paddock server, so it has no format to show");
             }
+            if (!features.get().containsKey("format.supported")) {
+                throw OperatorRequest.unsupported(session);
+            }
             return new Formats(
                     server,
-                    features.get().getOrDefault("release", "0.1.0"),
-                    Integer.parseInt(features.get().getOrDefault("format", "1")),
-                    Integer.parseInt(features.get().getOrDefault("format.supported", "1")));
+                    features.get().get("release"),
+                    Integer.parseInt(features.get().get("format")),
+                    Integer.parseInt(features.get().get("format.supported")));
         }
     }
 
