@@ -22,7 +22,10 @@ public interface ReplicatedState {
     /** Returns the last applied entry. After a restart, entries up to it are not applied again. */
     LogPosition applied();
 
-    /** Applies an entry. The array belongs to the log and must not be changed. */
+    /**
+     * Applies an entry. The array belongs to the log and must not be changed. This server's log may not have flushed the
+     * entry yet (docs/decisions/0028), so the state must call {@link RaftNode#awaitDurable} before it stores the effects.
+     */
     void apply(byte[] entry, long term, long index);
 
     /**
@@ -61,22 +64,6 @@ public interface ReplicatedState {
     /** Returns whether clients are connected, who would notice a later commit. Thread-safe; called often. */
     default boolean hasClients() {
         return true;
-    }
-
-    /**
-     * Returns whether followers may commit an entry before this leader has. All members must then know the rule for
-     * servers that lost their data (docs/decisions/0017), so it never becomes false again. Thread-safe; called often.
-     */
-    default boolean commitsEarly() {
-        return false;
-    }
-
-    /**
-     * Returns whether this state may apply entries that its own log has not flushed (docs/decisions/0028). It must then
-     * call {@link RaftNode#awaitDurable} before it stores their effects. Thread-safe; called often.
-     */
-    default boolean appliesBeforeFlush() {
-        return false;
     }
 
     /** Returns this server's priority for the leadership, at least 0. The highest one leads. Thread-safe. */

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -67,16 +66,6 @@ final class AnyQuorumTest {
         Wait.until("the store to wait", () -> store.getState() == Thread.State.TIMED_WAITING);
         slow.state().thaw();
         assertThat(durable.get()).isGreaterThanOrEqualTo(applied);
-    }
-
-    @Test
-    void beforeFormat7ALeaderWaitsForItsOwnDisk() {
-        leader.state().freeze();
-
-        CompletableFuture<SubmitOutcome> outcome = leader.submit("b");
-
-        awaitFollowers();
-        assertThat(outcome).isNotDone();
     }
 
     @Test
@@ -158,17 +147,9 @@ final class AnyQuorumTest {
         assertThat(leader.raft().stall()).isEmpty();
     }
 
-    private TestNode freeze(TestNode slow) {
-        nodes().forEach(node -> node.state().useFormat7());
+    private static TestNode freeze(TestNode slow) {
         slow.state().freeze();
         return slow;
-    }
-
-    private void awaitFollowers() {
-        long last = leader.raft().status().lastIndex();
-        Wait.until(
-                "both followers",
-                () -> leader.raft().status().peers().stream().allMatch(peer -> peer.matchIndex() == last));
     }
 
     private List<TestNode> nodes() {

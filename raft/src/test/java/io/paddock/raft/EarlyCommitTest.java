@@ -58,11 +58,11 @@ final class EarlyCommitTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, true, 1", "3, false, 0", "5, true, 0"})
-    void aLeaderOffersFlushedEntriesOnlyWithThreeVotersAfterTheUpgrade(int voters, boolean isFinalised, int offered)
+    @CsvSource({"3, 1", "5, 0"})
+    void aLeaderOffersFlushedEntriesOnlyWithThreeVoters(int voters, int offered)
             throws IOException {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, voters, TIMEOUTS)) {
-            List<PlayedFollower> followers = lead(ensemble, voters, isFinalised);
+            List<PlayedFollower> followers = lead(ensemble, voters);
             long commit = ensemble.node().raft().status().committedIndex();
             followers.forEach(PlayedFollower::hold);
 
@@ -84,7 +84,7 @@ final class EarlyCommitTest {
     @CsvSource({"false", "true"})
     void aLeaderCommitsWhatAFollowerHasCommittedAlthoughItsReplyWasLost(boolean namesEarlierCommit) throws Exception {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, 3, TIMEOUTS)) {
-            List<PlayedFollower> followers = lead(ensemble, 3, true);
+            List<PlayedFollower> followers = lead(ensemble, 3);
             followers.get(0).hold();
             followers.get(1).refuseEntriesAsCommitted(namesEarlierCommit);
 
@@ -92,11 +92,8 @@ final class EarlyCommitTest {
         }
     }
 
-    private static List<PlayedFollower> lead(PlayedEnsemble ensemble, int voters, boolean isFinalised) {
+    private static List<PlayedFollower> lead(PlayedEnsemble ensemble, int voters) {
         TestNode leader = ensemble.node();
-        if (isFinalised) {
-            leader.state().finaliseUpgrade();
-        }
         List<PlayedFollower> followers = IntStream.range(1, voters)
                 .mapToObj(id -> new PlayedFollower(ensemble.peer(id)))
                 .toList();

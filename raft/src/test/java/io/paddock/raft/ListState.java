@@ -30,8 +30,6 @@ public final class ListState implements ReplicatedState {
     private final AtomicInteger flushes = new AtomicInteger();
     private volatile boolean expectsToSubmit;
     private volatile boolean hasClients = true;
-    private volatile boolean commitsEarly;
-    private volatile boolean appliesBeforeFlush;
     private volatile CountDownLatch thawed = new CountDownLatch(0);
     private volatile int priority;
     private final FaultyWritePath writePath = new FaultyWritePath();
@@ -39,16 +37,6 @@ public final class ListState implements ReplicatedState {
     @Override
     public FaultyWritePath writePath() {
         return writePath;
-    }
-
-    @Override
-    public boolean commitsEarly() {
-        return commitsEarly;
-    }
-
-    /** Lets followers commit early from now on. */
-    void finaliseUpgrade() {
-        commitsEarly = true;
     }
 
     @Override
@@ -66,17 +54,6 @@ public final class ListState implements ReplicatedState {
         if (nanos > 0) {
             flushes.incrementAndGet();
         }
-    }
-
-    @Override
-    public boolean appliesBeforeFlush() {
-        return appliesBeforeFlush;
-    }
-
-    /** Lets any quorum commit from now on. */
-    void useFormat7() {
-        commitsEarly = true;
-        appliesBeforeFlush = true;
     }
 
     /** Keeps each fsync of the log from ending until {@link #thaw}. */

@@ -44,11 +44,7 @@ public final class ControlCodec {
 
     /** Returns the record as a part of a log entry. */
     public static byte[] encode(ControlRecord record) {
-        byte[] bytes = CommandCodec.encodeBatch(toBatch(record));
-        if (record instanceof ControlRecord.RequireFormat required) {
-            bytes[0] = (byte) required.format();
-        }
-        return bytes;
+        return CommandCodec.encodeBatch(toBatch(record));
     }
 
     /** Returns the batch that stands for the record. */
@@ -57,8 +53,6 @@ public final class ControlCodec {
             return formatBatch(REQUESTED_FORMAT, request.format());
         } else if (record instanceof ControlRecord.SetFormat set) {
             return formatBatch(FORMAT, set.format());
-        } else if (record instanceof ControlRecord.RequireFormat required) {
-            return formatBatch(FORMAT, required.format());
         } else if (record instanceof ControlRecord.SetClusterId cluster) {
             return batch(CLUSTER_ID, cluster.id(), 1);
         } else if (record instanceof ControlRecord.Purge purge) {

@@ -15,19 +15,13 @@ public sealed interface ControlRecord {
     /** Moves the ensemble from the previous format to this one. Has no effect if the ensemble has another format. */
     record SetFormat(int format) implements ControlRecord {}
 
-    /**
-     * Has no effect on an ensemble that has moved to this format. A release that does not know the format exits when it
-     * applies the record. The first release needs this, because it does not notice {@link SetFormat}.
-     */
-    record RequireFormat(int format) implements ControlRecord {}
-
     /** Gives the ensemble its cluster ID. A higher ID replaces a lower one. */
     record SetClusterId(long id) implements ControlRecord {}
 
     /** Replaces the whole state with an uploaded backup, before the rest of the entry is applied. */
     sealed interface Restore extends ControlRecord {}
 
-    /** Restores the upload with this number, see {@link FormatFeature#RESTORE}. Later uploads have higher numbers. */
+    /** Restores the upload with this number. Later uploads have higher numbers. Only old logs have it, see {@link FormatFeature#RESTORE}. */
     record RestoreUpload(long upload) implements Restore {}
 
     /**

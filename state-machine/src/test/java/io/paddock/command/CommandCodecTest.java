@@ -223,11 +223,8 @@ class CommandCodecTest {
 
     @Test
     void theBatchThatRequiresAFormatDecodesAsTheSwitchToThatFormat() {
-        byte[] batch = ControlCodec.encode(new ControlRecord.RequireFormat(3));
+        byte[] batch = HexFormat.of().parseHex("03ffffffff0701020000");
 
-        assertThat(HexFormat.of().formatHex(batch)).isEqualTo("03ffffffff0701020000");
-        assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.RequireFormat(4))))
-                .isEqualTo("04ffffffff0701030000");
         assertThat(CommandCodec.decodeBatch(batch)).isEqualTo(ControlCodec.toBatch(new ControlRecord.SetFormat(3)));
     }
 

@@ -8,15 +8,10 @@ import io.paddock.ratis.server.leader.FollowerInfo;
 import java.util.Optional;
 
 /**
- * Tracks which commits a follower knows of. Once {@link ReplicatedState#commitsEarly} holds, these are the entries that
- * are committable for it ({@link EarlyCommit}), also while they are in flight. Before that, no notification is due while
- * entries are in flight: Ratis then leaves the previous entry out of the request, and a follower of an earlier release
- * cannot advance its commit index without it.
+ * Tracks which commits a follower knows of. These are the entries that are committable for it ({@link EarlyCommit}), also
+ * while they are in flight. A follower also needs the leader's commit index for the entries that it has not flushed.
  *
- * <p>Once {@link ReplicatedState#appliesBeforeFlush} holds, a follower also needs the leader's commit index for the entries
- * that it has not flushed.
- *
- * <p>Guarded by the appender's {@link RequestWindow}, except for {@link #areSentInFlight} and {@link #holdMs}.
+ * <p>Guarded by the appender's {@link RequestWindow}, except for {@link #holdMs}.
  */
 final class CommitNotifications {
 
@@ -42,7 +37,7 @@ final class CommitNotifications {
 
     /** Returns the index for the note of the next request. */
     long committable() {
-        return state.commitsEarly() ? early.committable() : early.log().getLastCommittedIndex();
+        return early.committable();
     }
 
     /** Returns a number that grows with each commit that the follower could hear of. */
@@ -51,7 +46,7 @@ final class CommitNotifications {
     }
 
     private long newestCommit() {
-        return state.appliesBeforeFlush() ? ofSentEntries(early.log().getLastCommittedIndex()) : 0;
+        return ofSentEntries(early.log().getLastCommittedIndex());
     }
 
     /** Returns the last of the sent entries that the follower may commit once it has flushed them. */
@@ -63,19 +58,15 @@ final class CommitNotifications {
         return Math.min(index, follower.getNextIndex() - 1);
     }
 
-    boolean areSentInFlight(boolean hasClients) {
-        return hasClients && state.commitsEarly();
-    }
-
     /** Returns whether the follower could commit more than it knows, and a notification would let it. */
     boolean isDue(boolean hasEntriesInFlight, boolean hasClients) {
-        return (!hasEntriesInFlight || areSentInFlight(hasClients))
+        return (!hasEntriesInFlight || hasClients)
                 && (newest() > Math.max(notified, follower.getCommitIndex()) || isOutvoted());
     }
 
     /** Returns whether others have committed entries that the follower is still flushing, and it does not know. */
     private boolean isOutvoted() {
-        return state.appliesBeforeFlush() && newestCommit() > Math.max(notifiedCommit, follower.getMatchIndex());
+        return newestCommit() > Math.max(notifiedCommit, follower.getMatchIndex());
     }
 
     /** Returns how long a notification may wait for an entry that can carry it, in ms. */
@@ -98,7 +89,7 @@ final class CommitNotifications {
                 new CommitNotice(leader, acceptedTerm, early.log().getLastCommittedIndex(), committable());
         // After the indices, which may be those of the next leader otherwise.
         boolean isSameTerm = early.leader().getInfo().getCurrentTerm() == acceptedTerm;
-        return isSameTerm && state.appliesBeforeFlush() ? Optional.of(notice) : Optional.empty();
+        return isSameTerm ? Optional.of(notice) : Optional.empty();
     }
 
     /** Called when the follower has acknowledged entries of the leader of this term. */
@@ -108,10 +99,8 @@ final class CommitNotifications {
 
     /** Called when entries are sent. */
     void carried(AppendEntriesRequestProto request) {
-        if (state.commitsEarly()) {
             notified = Math.max(notified, ofSentEntries(LeaderNote.in(request).committable()));
             notifiedCommit = Math.max(notifiedCommit, ofSentEntries(request.getLeaderCommit()));
-        }
     }
 
     /** Called when notifications may have been lost. */

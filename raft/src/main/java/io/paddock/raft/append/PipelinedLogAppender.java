@@ -259,7 +259,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
 
     @Override
     public void leaderFlushed() {
-        if (notifications.areSentInFlight(hasClients)) {
+        if (hasClients) {
             notifyLogAppender();
         }
     }

@@ -39,9 +39,7 @@ public final class LeaderChanges {
     private final ClientId client;
     private final LongSupplier callIds;
     private final IntFunction<FollowerNote> notes;
-    private final DiskSpeed speed;
     private final DiskWarnings warnings;
-    private final FasterLeader faster = new FasterLeader();
     private final ProgressWatch progress;
     private final PreferredLeader preferred;
     /** The role thread. */
@@ -67,8 +65,7 @@ public final class LeaderChanges {
         this.callIds = callIds;
         this.notes = notes;
         this.progress = progress;
-        this.speed = progress.diskSpeed();
-        this.warnings = new DiskWarnings(speed, settings.storageDirectory());
+        this.warnings = new DiskWarnings(progress.diskSpeed(), settings.storageDirectory());
         this.preferred = new PreferredLeader(timeouts.electionMinMs());
     }
 
@@ -84,7 +81,7 @@ public final class LeaderChanges {
         lastFlushed = log.getFlushIndex();
         long pauseMs = isIdle ? RoleMonitor.IDLE_LOOK_MS : RoleMonitor.LOOK_MS;
         warnings.look(state.fsyncWarningMs(), nowMs, pauseMs);
-        if (!leaveStall() && !leaveSlowDisk(nowMs)) {
+        if (!leaveStall()) {
             lookAtPriorities(nowMs);
         }
         return pauseMs;
@@ -100,37 +97,6 @@ public final class LeaderChanges {
         // The transfer logs its outcome, and is repeated later if necessary.
         CompletionStage<Boolean> unused = resign();
         return true;
-    }
-
-    /** Returns whether a transfer has begun. */
-    private boolean leaveSlowDisk(long nowMs) {
-        RaftServer.Division current = division.get();
-        if (state.appliesBeforeFlush()
-                || speed.slowMs(nowMs) == 0
-                || !current.getInfo().isLeaderReady()) {
-            return false;
-        }
-        long commit = current.getRaftLog().getLastCommittedIndex();
-        List<FasterLeader.Voter> voters = RatisStatus.peers(current).stream()
-                .filter(peer ->
-                        isAnsweringVoter(peer) && peer.matchIndex() >= commit && !progress.wasJustReplaced(peer.id()))
-                .map(peer -> new FasterLeader.Voter(
-                        peer.id(), noteOf(peer).priority(), noteOf(peer).fsyncMs()))
-                .filter(voter -> voter.fsyncMs() != FollowerNote.UNKNOWN)
-                .toList();
-        long ownMs = speed.atLeastMs();
-        Optional<FasterLeader.Voter> target =
-                faster.look(ownMs, voters, RatisStatus.quorum(current.getRaftConf()), nowMs);
-        target.ifPresent(voter -> {
-            LOG.warn(
-                    "transferring the leadership to server {} because of a slow disk: an fsync takes {} ms here and {} ms there",
-                    voter.id(),
-                    ownMs,
-                    voter.fsyncMs());
-            // The transfer logs its outcome, and is repeated later if necessary.
-            CompletionStage<Boolean> unused = transfer(RatisTypes.peerId(voter.id()), timeouts.electionMaxMs());
-        });
-        return target.isPresent();
     }
 
     private FollowerNote noteOf(PeerState peer) {

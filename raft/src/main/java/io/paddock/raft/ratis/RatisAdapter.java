@@ -128,7 +128,7 @@ public final class RatisAdapter extends BaseStateMachine implements FsyncTimes.L
 
     @Override
     public boolean appliesBeforeFlush() {
-        return state.appliesBeforeFlush() && !events.hasLeftForBacklog();
+        return !events.hasLeftForBacklog();
     }
 
     /** The last entry that the state has. Any thread. */

@@ -2,7 +2,6 @@ package io.paddock.server.client;
 
 import io.paddock.acl.AclEntry;
 import io.paddock.command.Command;
-import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.OperatorPaths;
@@ -10,7 +9,6 @@ import io.paddock.tree.CreateMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntSupplier;
 
 /**
  * Refuses requests because of this server's settings. A refused write keeps its place in the order and takes a zxid,
@@ -22,15 +20,13 @@ import java.util.function.IntSupplier;
  * @param isEnsemble whether this server belongs to an ensemble
  * @param onlyReads whether writes are refused because there is no leader
  * @param aclSchemes the schemes that ACLs may contain
- * @param format returns the current format of the ensemble
  */
 public record RequestRules(
         boolean hasExtendedTypes,
         boolean isReconfigEnabled,
         boolean isEnsemble,
         boolean onlyReads,
-        Set<String> aclSchemes,
-        IntSupplier format) {
+        Set<String> aclSchemes) {
 
     /** An ACL that the state machine refuses, with the usual precedence of errors. */
     private static final List<AclEntry> NOT_LEGAL = List.of();
@@ -41,12 +37,7 @@ public record RequestRules(
 
     /** Returns the rules for a server without a leader. */
     public RequestRules withReadsOnly() {
-        return new RequestRules(hasExtendedTypes, isReconfigEnabled, isEnsemble, true, aclSchemes, format);
-    }
-
-    /** Returns whether one request can raise a sequence number. */
-    public boolean raisesSequences() {
-        return FormatFeature.RAISED_SEQUENCES.isIn(format.getAsInt());
+        return new RequestRules(hasExtendedTypes, isReconfigEnabled, isEnsemble, true, aclSchemes);
     }
 
     /** Returns the call, or its replacement. */
@@ -66,7 +57,7 @@ public record RequestRules(
         return switch (call.kind()) {
             case WRITE -> {
                 Command command = ((Call.Write) call).command();
-                yield OperatorPaths.operationOf(command, format.getAsInt())
+                yield OperatorPaths.operationOf(command)
                         .orElseGet(() -> new Call.Write(applyTo(command)));
             }
             case RECONFIG -> applyTo((Call.Reconfig) call);
@@ -105,7 +96,7 @@ public record RequestRules(
             return applyTo(create);
         }
         if (command instanceof Command.SetData set) {
-            return OperatorPaths.raisingOr(set, format);
+            return OperatorPaths.raisingOr(set);
         }
         if (command instanceof Command.SetAcl setAcl && !isKnown(setAcl.acl())) {
             return new Command.SetAcl(setAcl.path(), NOT_LEGAL, setAcl.version());

@@ -102,11 +102,10 @@ public final class ServerGate implements ClientGate {
                 config.ensemble().reconfigEnabled(),
                 !config.ensemble().isStandalone(),
                 false,
-                AccessPolicyFactory.aclSchemes(config, access),
-                path::format);
+                AccessPolicyFactory.aclSchemes(config, access));
         this.readOnlyRules = rules.withReadsOnly();
         this.keeper = new KeeperExtensions(
-                config.requests().keeperExtensions(), config.znodes().extendedTypesEnabled(), path::format);
+                config.requests().keeperExtensions(), config.znodes().extendedTypesEnabled());
         this.traffic = new Traffic(
                 new ConnectionTokens(
                         config.connectionThrottle(),

@@ -6,7 +6,6 @@ import io.paddock.command.EnsembleFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.OptionalInt;
 import java.util.List;
-import io.paddock.command.FormatFeature;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
@@ -94,7 +93,7 @@ public final class EnsembleDuties {
         this.raft = replication.raft();
 
         ListedServers servers = membership.listed();
-        this.absent = new AbsentObservers(servers, () -> published.machine().format(), config, peers, worker);
+        this.absent = new AbsentObservers(servers, config, peers, worker);
         this.members = new ReconfigCoordinator(
                 self,
                 settings.syncLimitMs(),
@@ -102,8 +101,7 @@ public final class EnsembleDuties {
                 peers,
                 config,
                 servers,
-                absent,
-                () -> published.machine().format());
+                absent);
         this.mirror = new EnsembleMirror(config, servers, absent, batcher, membership.owner());
         this.listed = new ListedMembers(self, servers, config, mirror, peers, worker);
         this.listedFile = membership.listedFile();
@@ -172,8 +170,7 @@ public final class EnsembleDuties {
 
     /** Lets the other servers recognise older copies of this server's data. On every server. */
     public void raiseMarks() {
-        if (published.zxid() != markedZxid
-                && FormatFeature.ROLLBACK_COUNTERS.isIn(published.machine().format())) {
+        if (published.zxid() != markedZxid) {
             markedZxid = published.zxid();
             admission.raiseMarks();
         }

@@ -1,7 +1,6 @@
 package io.paddock.server.ensemble;
 
 import io.paddock.command.ClusterMetadata;
-import io.paddock.command.FormatFeature;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.SubmitOutcome;
@@ -40,7 +39,6 @@ import io.paddock.server.process.ServerTimer;
 import io.paddock.server.process.SingleFlight;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.audit.AuditLog;
-import io.paddock.server.request.read.LogMarkers;
 import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.state.ClientWakeups;
 import io.paddock.server.request.state.PublishedState;
@@ -319,7 +317,7 @@ public final class Replication {
 
         @Override
         public boolean hasCommittedAll() {
-            return replica.appliesBeforeFlush() && raft.hasCommittedAll();
+            return raft.hasCommittedAll();
         }
 
         @Override
@@ -469,12 +467,7 @@ public final class Replication {
 
     /** Lets syncs wait for earlier writes, and all reads if they are linearizable. */
     public ReadBarriers readBarriers(boolean isLinearizable) {
-        return new ReadBarriers(
-                isLinearizable,
-                () -> FormatFeature.READ_INDEX.isIn(published.machine().format()),
-                raft::readBarrier,
-                new LogMarkers(batcher, membership.owner()),
-                wakeups);
+        return new ReadBarriers(isLinearizable, raft::readBarrier, wakeups);
     }
 
     /** Whether this server leads or follows. */

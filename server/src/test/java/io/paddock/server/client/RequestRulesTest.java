@@ -20,7 +20,7 @@ class RequestRulesTest {
     private static final List<AclEntry> OPEN = List.of(new AclEntry(Permission.ALL, "world", "anyone"));
     private static final List<AclEntry> STRANGE = List.of(new AclEntry(Permission.ALL, "strange", "x"));
     private static final RequestRules RULES =
-            new RequestRules(false, false, true, false, Set.of("world", "digest"), () -> 2);
+            new RequestRules(false, false, true, false, Set.of("world", "digest"));
 
     private static final Call RECONFIG = new Call.Reconfig(false, "", "1", "", -1);
 
@@ -54,7 +54,7 @@ class RequestRulesTest {
         Command ttl = new Command.Create(CreateForm.TTL, "/a", Bytes.EMPTY, OPEN, 5, 1000);
         assertThat(RULES.applyTo(new Call.Write(ttl)))
                 .isEqualTo(new Call.Write(new Command.Refused(ErrorCode.UNIMPLEMENTED)));
-        RequestRules extended = new RequestRules(true, false, true, false, Set.of("world"), () -> 2);
+        RequestRules extended = new RequestRules(true, false, true, false, Set.of("world"));
         assertThat(extended.applyTo(new Call.Write(ttl))).isEqualTo(new Call.Write(ttl));
     }
 
@@ -73,8 +73,8 @@ class RequestRulesTest {
 
     @Test
     void reconfigIsAllowedInAnEnsemble() {
-        RequestRules ensemble = new RequestRules(false, true, true, false, Set.of("world"), () -> 2);
-        RequestRules alone = new RequestRules(false, true, false, false, Set.of("world"), () -> 2);
+        RequestRules ensemble = new RequestRules(false, true, true, false, Set.of("world"));
+        RequestRules alone = new RequestRules(false, true, false, false, Set.of("world"));
 
         assertThat(ensemble.applyTo(RECONFIG)).isSameAs(RECONFIG);
         assertThat(alone.applyTo(RECONFIG)).isEqualTo(new Call.Write(new Command.Refused(ErrorCode.UNIMPLEMENTED)));

@@ -28,7 +28,7 @@ class RequestThrottlerTest {
 
     private final ServerStatistics statistics = new ServerStatistics();
     private final Dialect dialect = new Dialect(
-            new KeeperExtensions(true, false, () -> 1),
+            new KeeperExtensions(true, false),
             new Outbox(UnpooledByteBufAllocator.DEFAULT, new MemoryBudget(1 << 20)),
             counter -> {},
             () -> {});

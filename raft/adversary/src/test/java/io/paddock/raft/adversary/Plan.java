@@ -261,14 +261,9 @@ record Plan(
         return (hasDisasters() && kinds.isEmpty()) || hasIncidents() || isAboutSessions() ? 800 : 150;
     }
 
-    /** Whether followers commit early, and servers apply before their fsync. In the other runs, the ensemble has not finalised its upgrade. */
-    boolean commitsEarly() {
-        return !kinds.isEmpty() || seed % 4 != 0;
-    }
-
     /** Whether clients read linearizably. The directed runs for other safeguards have no reads. */
     boolean hasReads() {
-        return commitsEarly() && (kinds.isEmpty() || hasIncidents() || kinds.contains(Faults.Fault.SLOW_NETWORK));
+        return kinds.isEmpty() || hasIncidents() || kinds.contains(Faults.Fault.SLOW_NETWORK);
     }
 
     /** Returns a server's priority for the leadership. In most runs, all have the same. */

@@ -175,11 +175,6 @@ final class SimulatedState implements ReplicatedState {
     }
 
     @Override
-    public boolean appliesBeforeFlush() {
-        return server.plan().commitsEarly();
-    }
-
-    @Override
     public void membersChanged(List<RaftMember> members, long term, long index) {
         appliedMembers.put(index, members);
         ledger.appliedMembers(index, members);
@@ -237,11 +232,6 @@ final class SimulatedState implements ReplicatedState {
     @Override
     public boolean hasClients() {
         return server.hasClients();
-    }
-
-    @Override
-    public boolean commitsEarly() {
-        return server.plan().commitsEarly();
     }
 
     @Override

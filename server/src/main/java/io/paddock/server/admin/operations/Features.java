@@ -1,7 +1,6 @@
 package io.paddock.server.admin.operations;
 
 import io.paddock.command.EnsembleFormat;
-import io.paddock.command.FormatFeature;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.read.ServerFeatures;
@@ -34,9 +33,7 @@ public final class Features {
         if (clusterId != 0) {
             features.put("cluster.id", HexFormat.of().toHexDigits(clusterId));
         }
-        if (FormatFeature.SUBTREE_DELETION.isIn(state.machine().format())) {
             features.put(ServerFeatures.TREE_ZNODES, String.valueOf(OperatorPaths.TREE_LIMIT));
-        }
         features.put("format", String.valueOf(state.machine().format()));
         features.put("format.supported", String.valueOf(EnsembleFormat.CURRENT));
         features.put("linearizable.reads", String.valueOf(config.requests().linearizableReads()));
@@ -47,9 +44,7 @@ public final class Features {
         features.put("quotas.enforced", String.valueOf(config.znodes().enforcesQuota()));
         features.put("release", ProductVersion.release());
         features.put(
-                "sequence.raise",
-                String.valueOf(
-                        FormatFeature.RAISED_SEQUENCES.isIn(state.machine().format())));
+                "sequence.raise", "true");
         features.put("server.id", String.valueOf(id));
         features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));
         features.put("znode.kinds", String.valueOf(ZnodeKinds.PATHS_MAX));

@@ -3,7 +3,6 @@ package io.paddock.server.admin.operations;
 import io.paddock.command.ClusterMetadata;
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
-import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.ensemble.protocol.DescribePurge;
 import io.paddock.server.ensemble.protocol.ListBackups;
@@ -27,9 +26,6 @@ public record PurgeRequest(Supplier<ClusterMetadata> metadata, Predicate<byte[]>
         ClusterMetadata before = metadata.get();
         if (!argument.equals("all")) {
             return ErrorCode.BAD_ARGUMENTS;
-        }
-        if (!FormatFeature.PURGE.isIn(before.format())) {
-            return ErrorCode.UNIMPLEMENTED;
         }
         // A count would repeat after a recovery from an older copy, and servers would take the purge for completed.
         long number = Math.max(before.lastPurge() + 1, System.currentTimeMillis());

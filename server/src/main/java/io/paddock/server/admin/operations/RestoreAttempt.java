@@ -2,8 +2,6 @@ package io.paddock.server.admin.operations;
 
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
-import io.paddock.command.FormatFeature;
-import io.paddock.machine.CoordinationMachine;
 import io.paddock.server.storage.backup.DryRunVerdict;
 import io.paddock.server.storage.backup.DryRunVerdict.Stage;
 import java.util.HashMap;
@@ -14,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Decides from the verdicts of the servers which batch an upload gets. Every server that answers must pass the trial. A
- * server that is down, far behind or of an earlier release builds the tree when it applies the entry. Not thread-safe.
+ * server that is down or far behind builds the tree when it applies the entry. Not thread-safe.
  */
 final class RestoreAttempt {
 
@@ -34,7 +32,7 @@ final class RestoreAttempt {
     /** When each server whose trial is unfinished last answered. */
     private final Map<Integer, Long> runningNanos = new HashMap<>();
 
-    private Optional<String> obstacleInFormat3 = Optional.empty();
+    private boolean hasAnyPassed;
 
     RestoreAttempt(long upload, long version, long beginNanos) {
         this.upload = upload;
@@ -48,7 +46,7 @@ final class RestoreAttempt {
      * @param verdicts by server, with nothing for one that did not answer
      */
     Optional<Conclusion> take(
-            SortedMap<Integer, Optional<DryRunVerdict>> verdicts, CoordinationMachine machine, long nowNanos) {
+            SortedMap<Integer, Optional<DryRunVerdict>> verdicts, long nowNanos) {
         boolean isAnyBehind = false;
         runningNanos.keySet().retainAll(verdicts.keySet());
         for (Map.Entry<Integer, Optional<DryRunVerdict>> answer : verdicts.entrySet()) {
@@ -65,7 +63,9 @@ final class RestoreAttempt {
             }
         }
         boolean mustWait = !runningNanos.isEmpty() || (isAnyBehind && nowNanos - beginNanos < SILENCE_NANOS_MAX);
-        return mustWait ? Optional.empty() : obstacleInFormat3.map(obstacle -> conclude(machine, obstacle));
+        return mustWait || !hasAnyPassed
+? Optional.empty()
+: Optional.of(new Conclusion(ControlCodec.encode(new ControlRecord.RestoreVerified(version)), ""));
     }
 
     private void note(int server, DryRunVerdict verdict, long nowNanos) {
@@ -73,23 +73,8 @@ final class RestoreAttempt {
             runningNanos.put(server, nowNanos);
         } else if (verdict.stage() == Stage.PASSED) {
             runningNanos.remove(server);
-            obstacleInFormat3 = Optional.of(verdict.reason());
+            hasAnyPassed = true;
         }
-    }
-
-    private Conclusion conclude(CoordinationMachine machine, String obstacle) {
-        if (FormatFeature.VERIFIED_RESTORE.isIn(machine.format())) {
-            return new Conclusion(ControlCodec.encode(new ControlRecord.RestoreVerified(version)), "");
-        }
-        boolean isBlocked = machine.metadata().lastRestoreOfFormat3() >= upload;
-        if (obstacle.isEmpty() && !isBlocked) {
-            return new Conclusion(ControlCodec.encode(new ControlRecord.RestoreUpload(upload)), "");
-        }
-        return refusal("the ensemble still writes format " + machine.format() + ", which cannot restore "
-                + (isBlocked
-                        ? "after a request for upload " + machine.metadata().lastRestoreOfFormat3()
-                        : obstacle)
-                + ": upgrade all servers, then run 'upgrade finalize'");
     }
 
     Conclusion refusal(String reason) {

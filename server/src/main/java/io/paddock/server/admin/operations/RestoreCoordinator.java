@@ -86,7 +86,7 @@ public final class RestoreCoordinator {
         long version = UploadedFile.version(tree);
         RestoreAttempt attempt = new RestoreAttempt(upload, version, System.nanoTime());
         while (isWanted(upload, sender)) {
-            Optional<Conclusion> conclusion = attempt.take(verdicts.apply(version), machine.get(), System.nanoTime());
+            Optional<Conclusion> conclusion = attempt.take(verdicts.apply(version), System.nanoTime());
             if (conclusion.isPresent()) {
                 if (conclusion.get().refusal().isEmpty() && !sender.isTrusted() && changesLimits(version)) {
                     conclusion = Optional.of(

@@ -1,7 +1,6 @@
 package io.paddock.server.admin.operations;
 
 import io.paddock.command.ClusterMetadata;
-import io.paddock.command.FormatFeature;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
@@ -38,9 +37,6 @@ public final class RestoreRequest {
         long number = upload.matches("\\d{1,19}") ? Long.parseUnsignedLong(upload) : -1;
         if (number < 0) {
             return ErrorCode.BAD_ARGUMENTS;
-        }
-        if (!FormatFeature.RESTORE.isIn(machine.get().format())) {
-            return ErrorCode.UNIMPLEMENTED;
         }
         if (number == machine.get().metadata().lastRestore().upload()) {
             return ErrorCode.OK;

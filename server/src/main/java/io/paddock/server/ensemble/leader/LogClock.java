@@ -3,7 +3,6 @@ package io.paddock.server.ensemble.leader;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.command.ClusterMetadata;
 import io.paddock.command.ClusterMetadata.RestoreOutcome;
-import io.paddock.command.FormatFeature;
 import io.paddock.command.Setback;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The time that the leader writes into log entries. The times and ages of znodes depend on it. Thread-safe.
  *
- * <p>If the log's time is ahead of the clock, it goes back to it. That needs {@link FormatFeature#TIME_SETBACK}, a gap of more than
+ * <p>If the log's time is ahead of the clock, it goes back to it. That needs a gap of more than
  * a tick, and a clock that another server confirms. Otherwise the log's time runs 10 % slower than real time until they meet,
  * because replicas would let it stand.
  *
@@ -132,7 +131,6 @@ public final class LogClock {
 
     private boolean mayGoBack(long gapMs) {
         return gapMs > Math.max(toleranceMs, Setback.IGNORED_MS)
-                && FormatFeature.TIME_SETBACK.isIn(metadata.get().format())
                 && isConfirmed.getAsBoolean();
     }
 
@@ -174,7 +172,7 @@ public final class LogClock {
             settledNanos = nanos.getAsLong();
         }
         long settledMs = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - settledNanos);
-        if (momentMs > nowMs + Setback.IGNORED_MS && FormatFeature.TIME_SETBACK.isIn(known.format())) {
+        if (momentMs > nowMs + Setback.IGNORED_MS) {
             return settledMs;
         }
         long ageMs = nowMs - afterLeaps(momentMs);

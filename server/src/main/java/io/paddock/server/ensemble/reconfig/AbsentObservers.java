@@ -1,6 +1,5 @@
 package io.paddock.server.ensemble.reconfig;
 
-import io.paddock.command.FormatFeature;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleMember;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,7 +32,6 @@ public final class AbsentObservers {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ListedServers listed;
-    private final IntSupplier format;
     private final ConfigNode config;
     private final PeerChannel peers;
     private final ExecutorService worker;
@@ -46,11 +43,9 @@ public final class AbsentObservers {
     /** The absent observers that this server has found as the leader of a term. */
     private record Sighting(long term, long version, List<EnsembleMember> observers) {}
 
-    /** @param format returns the format of the ensemble */
     public AbsentObservers(
-            ListedServers listed, IntSupplier format, ConfigNode config, PeerChannel peers, ExecutorService worker) {
+            ListedServers listed, ConfigNode config, PeerChannel peers, ExecutorService worker) {
         this.listed = listed;
-        this.format = format;
         this.config = config;
         this.peers = peers;
         this.worker = worker;
@@ -58,7 +53,7 @@ public final class AbsentObservers {
 
     /** Returns whether this ensemble accepts observers that do not run. */
     boolean areAllowed() {
-        return !listed.areBinding() && FormatFeature.ABSENT_OBSERVERS.isIn(format.getAsInt());
+        return !listed.areBinding();
     }
 
     /** Returns their lines. A znode that differs from Raft's members in other ways has none that can be trusted. */

@@ -11,12 +11,8 @@ import java.util.Optional;
 record ClientPortChange(List<EnsembleMember> before, List<EnsembleMember> wanted) {
 
     /** Returns the reason to reject the reconfig. */
-    Optional<String> obstacle(boolean isFormatReached) {
+    Optional<String> obstacle() {
         for (EnsembleMember line : wanted) {
-            if (!isFormatReached && !line.secureClientAddress().isNone()) {
-                return Optional.of("earlier releases cannot read the secure port in server." + line.id()
-                        + "; finalize the upgrade first");
-            }
             if (before.stream().anyMatch(old -> old.id() == line.id() && closesPort(old, line))) {
                 return Optional.of("a reconfig cannot close a port of server " + line.id()
                         + "; edit its line on every server, and restart them one at a time");

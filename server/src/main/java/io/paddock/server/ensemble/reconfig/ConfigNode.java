@@ -1,7 +1,6 @@
 package io.paddock.server.ensemble.reconfig;
 
 import io.paddock.acl.Acl;
-import io.paddock.command.FormatFeature;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.config.EnsembleText;
 import io.paddock.server.request.state.PublishedState;
@@ -48,11 +47,6 @@ public final class ConfigNode {
      * @param acl who may change it
      */
     public record Content(EnsembleText ensemble, Acl acl) {}
-
-    /** Returns whether every member can parse a line with a secure client port. */
-    boolean takesSecureAddresses() {
-        return FormatFeature.SECURE_CLIENT_PORTS.isIn(published.machine().format());
-    }
 
     /** Reads the znode, possibly from disk. */
     public Content read() {

@@ -42,7 +42,6 @@ public final class EnsembleMirror {
     private Optional<List<RaftMember>> differing = Optional.empty();
     private long differingNanos;
     private long term;
-    private boolean hasWithheldAddresses;
     private final AtomicBoolean isExpected = new AtomicBoolean();
 
     /**
@@ -114,23 +113,9 @@ public final class EnsembleMirror {
                     EnsembleMember line = lines.get(member.id());
                     RaftMember known = line == null ? member : listed.current(RaftMembers.raft(line));
                     return RaftMembers.written(RaftMembers.isSame(known, member) ? known : member)
-                            .withSecureClientAddress(secureAddress(
+                            .withSecureClientAddress(listed.secureClientAddress(
                                     member.id(), line == null ? HostPort.NONE : line.secureClientAddress()));
                 })
                 .toList();
-    }
-
-    /** A new ensemble reaches its format a moment after the first write, and should not wait for the second. */
-    private HostPort secureAddress(int id, HostPort stored) {
-        HostPort address = listed.secureClientAddress(id, stored);
-        if (!config.takesSecureAddresses()) {
-            hasWithheldAddresses |= !address.isNone();
-            return HostPort.NONE;
-        }
-        if (hasWithheldAddresses && !address.equals(stored)) {
-            hasWithheldAddresses = false;
-            writeSoon();
-        }
-        return address;
     }
 }

@@ -91,7 +91,7 @@ public final class ListedMembers {
             return;
         }
         Optional<String> hindrance =
-                changes.formatObstacle(listed).or(() -> hindrance(members, RaftMembers.raft(listed)));
+                hindrance(members, RaftMembers.raft(listed));
         if (hindrance.isPresent()) {
             warn("the configuration lists servers " + roster + ", but the members are " + RaftMember.roster(members)
                     + ": " + hindrance.get());

@@ -1,6 +1,5 @@
 package io.paddock.server.ensemble.reconfig;
 
-import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.quorum.Voters;
 import io.paddock.raft.MembersOutcome;
@@ -10,7 +9,6 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleText;
-import io.paddock.server.config.GroupLines;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
@@ -18,7 +16,6 @@ import io.paddock.server.ensemble.protocol.Presence;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -28,7 +25,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +50,6 @@ public final class ReconfigCoordinator {
     private final ConfigNode config;
     private final ListedServers listed;
     private final AbsentObservers absent;
-    private final IntSupplier format;
     private final AtomicBoolean isBusy = new AtomicBoolean();
 
     /**
@@ -62,7 +57,6 @@ public final class ReconfigCoordinator {
      *
      * @param silenceMs a voter that was silent for longer does not count
      * @param listed the current addresses of the members
-     * @param format returns the format of the ensemble
      */
     public ReconfigCoordinator(
             int self,
@@ -71,9 +65,7 @@ public final class ReconfigCoordinator {
             PeerChannel peers,
             ConfigNode config,
             ListedServers listed,
-            AbsentObservers absent,
-            IntSupplier format) {
-        this.format = format;
+            AbsentObservers absent) {
         this.absent = absent;
         this.listed = listed;
         this.self = self;
@@ -81,14 +73,6 @@ public final class ReconfigCoordinator {
         this.raft = raft;
         this.peers = peers;
         this.config = config;
-    }
-
-    /** Returns why the ensemble cannot have these members yet. A server of an earlier release would count majorities. */
-    Optional<String> formatObstacle(List<EnsembleMember> wanted) {
-        return GroupLines.votersOf(wanted).hasGroups() && !FormatFeature.GROUPS.isIn(format.getAsInt())
-                ? Optional.of("groups and weights need format " + FormatFeature.GROUPS.since()
-                        + "; upgrade all servers, and run the shell's 'upgrade finalize'")
-                : Optional.empty();
     }
 
     /** Returns whether a change is in progress on this server. */

@@ -89,19 +89,12 @@ public final class Reconfigurations implements EnsembleChanger {
             return refused(plan.error());
         }
         Optional<String> obstacle = new ClientPortChange(content.ensemble().members(), plan.members())
-                .obstacle(config.takesSecureAddresses());
+                .obstacle();
         if (obstacle.isPresent()) {
             LOG.warn("cannot change the client ports: {}", obstacle.get());
             return refused(ErrorCode.BAD_ARGUMENTS);
         }
         boolean mayChange = AccessCheck.allows(content.acl(), Permission.WRITE, identities);
-        Optional<String> tooNew = members.formatObstacle(plan.members());
-        if (tooNew.isPresent()) {
-            if (mayChange) {
-                LOG.warn("rejecting a reconfig: {}", tooNew.get());
-            }
-            return refused(ErrorCode.BAD_ARGUMENTS);
-        }
         ChangeAnswer answer = askUntilFinal(new ChangeRequest(mayChange, version, plan.members()));
         return switch (answer) {
             case AGAIN -> Optional.empty();

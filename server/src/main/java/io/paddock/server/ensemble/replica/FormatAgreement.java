@@ -49,7 +49,7 @@ public final class FormatAgreement {
     private final PeerStatuses statuses;
     private final Predicate<byte[]> proposer;
     private final Map<Integer, Release> releases = new ConcurrentHashMap<>();
-    /** The last request for each member. An answer counts once, so that a server is not stopped twice for it. */
+    /** The last request for each member. Each answer is read once. */
     private final Map<Integer, CompletionStage<PeerStatus>> taken = new HashMap<>();
 
     private String lastAdvice = "";
@@ -134,7 +134,6 @@ public final class FormatAgreement {
         // A copy, because answers arrive at any time.
         SortedMap<Integer, Release> known = new TreeMap<>(releases);
         known.keySet().retainAll(members);
-        below(known, state.format()).forEach(id -> stop(id, known.remove(id), state.format()));
         if (known.keySet().containsAll(members)) {
             compare(known, state, needsNoOperator);
         }
@@ -152,21 +151,6 @@ public final class FormatAgreement {
                         .exceptionally(failure -> Optional.empty())
                         .thenAccept(release -> releases.compute(member, (id, before) -> release.orElse(null)));
             }
-        }
-    }
-
-    /** Makes a server exit that is too old for this ensemble. It would misread later entries. */
-    private void stop(int server, Release release, int format) {
-        if (proposer.test(ControlCodec.encode(new ControlRecord.RequireFormat(format)))) {
-            releases.remove(server);
-            LOG.warn(
-                    "server {} must exit, because its release {} supports only format {} and this ensemble"
-                            + " writes format {}: install release {} or newer there",
-                    server,
-                    release.version(),
-                    release.format(),
-                    format,
-                    own.version());
         }
     }
 

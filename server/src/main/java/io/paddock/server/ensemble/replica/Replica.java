@@ -3,7 +3,6 @@ package io.paddock.server.ensemble.replica;
 import io.paddock.command.ClusterMetadata;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
-import io.paddock.command.FormatFeature;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Decision;
 import io.paddock.raft.Checkpoint;
@@ -163,16 +162,6 @@ public final class Replica implements ReplicatedState {
     @Override
     public boolean hasClients() {
         return listener.hasClients();
-    }
-
-    @Override
-    public boolean commitsEarly() {
-        return FormatFeature.FOLLOWER_COMMIT.isIn(published.machine().format());
-    }
-
-    @Override
-    public boolean appliesBeforeFlush() {
-        return FormatFeature.ANY_QUORUM.isIn(published.machine().format());
     }
 
     @Override

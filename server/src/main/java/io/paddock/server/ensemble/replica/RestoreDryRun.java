@@ -116,7 +116,8 @@ public final class RestoreDryRun {
         files.lock();
         try {
             try {
-                return new DryRunVerdict(Stage.PASSED, verify(wanted).obstacleInFormat3());
+                verify(wanted);
+return new DryRunVerdict(Stage.PASSED, "");
             } finally {
                 if (kept.isEmpty()) {
                     DataDirectory.delete(work);
@@ -132,7 +133,7 @@ public final class RestoreDryRun {
         }
     }
 
-    private UploadNeeds verify(long wanted) throws IOException {
+    private void verify(long wanted) throws IOException {
         kept = Optional.empty();
         DataDirectory.delete(work);
         PrivateFiles.createFolders(work);
@@ -153,7 +154,6 @@ public final class RestoreDryRun {
         DataDirectory.delete(folder);
         requireVersion(wanted);
         kept = Optional.of(new Kept(wanted, prepared, checksum, System.nanoTime()));
-        return needs;
     }
 
     private void requireVersion(long wanted) {

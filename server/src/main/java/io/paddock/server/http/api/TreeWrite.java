@@ -86,11 +86,9 @@ final class TreeWrite {
 
     /** Writes everything, or fails. A failure after the transaction says what is missing. */
     void run() throws Failure, IOException {
-        SequenceNumbers numbers = sequenceNumbers();
-        List<Command> commands = transaction(numbers);
+        List<Command> commands = transaction(sequenceNumbers());
         execute(commands, commands.size());
-        List<Failure> failures = new ArrayList<>(numbers.useUp());
-        failures.addAll(changeAcls());
+        List<Failure> failures = changeAcls();
         if (!failures.isEmpty()) {
             Failure first = failures.get(0);
             throw new Failure(
@@ -104,7 +102,7 @@ final class TreeWrite {
     }
 
     private SequenceNumbers sequenceNumbers() throws Failure {
-        SequenceNumbers numbers = new SequenceNumbers(exchange);
+        SequenceNumbers numbers = new SequenceNumbers();
         for (Map.Entry<String, Integer> wanted : nextSequences.entrySet()) {
             String path = wanted.getKey();
             boolean isNew = created.contains(path);

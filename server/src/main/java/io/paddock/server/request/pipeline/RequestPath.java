@@ -46,11 +46,6 @@ public final class RequestPath {
         return parts.state().machine().metadata().clusterId();
     }
 
-    /** Returns the format of the ensemble, as of the last entry applied here. */
-    public int format() {
-        return parts.state().machine().format();
-    }
-
     /** Returns the limit that rejects new data while disks are nearly full. */
     public GrowthLimit growth() {
         return parts.growth();

@@ -9,7 +9,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -20,9 +19,7 @@ import java.util.function.Supplier;
  */
 public final class ReadBarriers {
     private final boolean isLinearizable;
-    private final BooleanSupplier hasReadIndex;
     private final Supplier<CompletableFuture<Void>> readIndex;
-    private final Supplier<CompletableFuture<Void>> markers;
     private final ClientWakeups wakeups;
 
     @GuardedBy("this")
@@ -30,30 +27,24 @@ public final class ReadBarriers {
 
     /**
      * @param isLinearizable whether all reads of the tree wait
-     * @param hasReadIndex whether the format of the ensemble permits {@code readIndex}
      * @param readIndex returns the barrier for a read that has just arrived
-     * @param markers does the same through the log
      */
     public ReadBarriers(
             boolean isLinearizable,
-            BooleanSupplier hasReadIndex,
             Supplier<CompletableFuture<Void>> readIndex,
-            Supplier<CompletableFuture<Void>> markers,
             ClientWakeups wakeups) {
         this.isLinearizable = isLinearizable;
-        this.hasReadIndex = hasReadIndex;
         this.readIndex = readIndex;
-        this.markers = markers;
         this.wakeups = wakeups;
     }
 
     /** Returns a request that has just arrived, with its barrier if it needs one. Only for the event loop. */
     public PendingRequest applyTo(PendingRequest request, ConnectedClient client) {
-        if (request.call() instanceof Call.Sync sync && hasReadIndex.getAsBoolean()) {
+        if (request.call() instanceof Call.Sync sync) {
             return join(request.withCall(new Call.Sync(sync.path(), false)), readIndex.get(), client);
         }
         if (isLinearizable && showsTree(request.call())) {
-            return join(request, (hasReadIndex.getAsBoolean() ? readIndex : markers).get(), client);
+            return join(request, readIndex.get(), client);
         }
         return request;
     }

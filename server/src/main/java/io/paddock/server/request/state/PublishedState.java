@@ -2,7 +2,6 @@ package io.paddock.server.request.state;
 
 import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
-import io.paddock.command.FormatFeature;
 import io.paddock.command.Request;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Cost;
@@ -196,8 +195,7 @@ public final class PublishedState {
         if (command instanceof Command.ExpireSession expiry) {
             return costOfEnding(expiry.sessionId());
         }
-        if (command instanceof Command.DeleteTree
-                && FormatFeature.COST_LIMITS.isIn(machine().format())) {
+        if (command instanceof Command.DeleteTree) {
             // Most subtrees are far below the estimate, and the state machine postpones the others.
             return 0;
         }

@@ -153,7 +153,7 @@ public final class Dialect {
             case CHECK_NOT_EXISTS, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE, CHECK_STAT, TRY_REMOVE -> {
                 Command command = KeeperReader.write(code, in);
                 count(code);
-                yield extensions.hasWrites() ? command : new Command.Refused(ErrorCode.UNIMPLEMENTED);
+                yield command;
             }
             default -> RequestReader.multiPart(code, in);
         };

@@ -1,10 +1,8 @@
 package io.paddock.server.request.wire;
 
-import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.tree.Bytes;
 import java.nio.charset.StandardCharsets;
-import java.util.function.IntSupplier;
 
 /**
  * The extensions of ClickHouse's Keeper that this server offers, and the paths at which ClickHouse discovers them. These
@@ -12,9 +10,8 @@ import java.util.function.IntSupplier;
  *
  * @param isEnabled the setting {@code paddock.keeperExtensions}
  * @param hasTtl whether TTL znodes are enabled
- * @param format returns the current format of the ensemble
  */
-public record KeeperExtensions(boolean isEnabled, boolean hasTtl, IntSupplier format) {
+public record KeeperExtensions(boolean isEnabled, boolean hasTtl) {
 
     /** The parent of the paths for discovery. */
     static final String ROOT = "/keeper";
@@ -55,11 +52,6 @@ public record KeeperExtensions(boolean isEnabled, boolean hasTtl, IntSupplier fo
         }
     }
 
-    /** Returns whether all servers of the ensemble can apply the writes with the opcodes 501 to 505. */
-    boolean hasWrites() {
-        return FormatFeature.CONDITIONAL_WRITES.isIn(format.getAsInt());
-    }
-
     /** Returns whether ClickHouse reads a path to find out what its server is. */
     public static boolean isForDiscovery(String path) {
         return path.equals(FLAGS) || path.equals(API_VERSION) || path.equals(ZONE);
@@ -79,25 +71,10 @@ public record KeeperExtensions(boolean isEnabled, boolean hasTtl, IntSupplier fo
     private Bytes flags() {
         byte[] bits = new byte[FLAGS_BYTES];
         for (Flag flag : Flag.values()) {
-            if (isOffered(flag)) {
+            if (flag != Flag.CREATE_TTL || hasTtl) {
                 bits[flag.number / Byte.SIZE] |= (byte) (HIGHEST_BIT >> (flag.number % Byte.SIZE));
             }
         }
         return Bytes.of(bits);
-    }
-
-    private boolean isOffered(Flag flag) {
-        return switch (flag) {
-            case CHECK_NOT_EXISTS, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE, CHECK_STAT, TRY_REMOVE -> hasWrites();
-            case CREATE_TTL -> hasTtl;
-            case FILTERED_LIST,
-                    MULTI_READ,
-                    MULTI_WATCHES,
-                    PERSISTENT_WATCHES,
-                    CREATE_WITH_STATS,
-                    LIST_WITH_STAT_AND_DATA,
-                    GET_CHILDREN_RECURSIVE,
-                    CREATE_CONTAINER -> true;
-        };
     }
 }

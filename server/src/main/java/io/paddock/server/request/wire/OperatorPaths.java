@@ -1,14 +1,12 @@
 package io.paddock.server.request.wire;
 
 import io.paddock.command.Command;
-import io.paddock.command.FormatFeature;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.quota.QuotaPaths;
 import io.paddock.server.request.wire.ReservedRequest.Verb;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 
 /**
  * The paths that carry each {@link ReservedRequest}: those below {@value #ROOT}, and the upload of a snapshot. In
@@ -39,12 +37,8 @@ public final class OperatorPaths {
 
     private OperatorPaths() {}
 
-    /**
-     * Returns the call that this command stands for, if its path is reserved.
-     *
-     * @param format the format of the ensemble; operations that need a newer one are refused
-     */
-    public static Optional<Call> operationOf(Command command, int format) {
+    /** Returns the call that this command stands for, if its path is reserved. */
+    public static Optional<Call> operationOf(Command command) {
         if (command.kind() != Command.Kind.MULTI && !pathOf(command).startsWith(ZnodePath.ZOOKEEPER)) {
             return Optional.empty();
         }
@@ -56,7 +50,7 @@ public final class OperatorPaths {
         }
         return switch (command.kind()) {
             case SET_DATA -> setting((Command.SetData) command);
-            case DELETE -> deletion((Command.Delete) command, format);
+            case DELETE -> deletion((Command.Delete) command);
             default -> Optional.empty();
         };
     }
@@ -95,12 +89,9 @@ public final class OperatorPaths {
     }
 
     /** Returns the command that a write at or below {@link #SEQUENCE} stands for, or else the write. */
-    public static Command raisingOr(Command.SetData write, IntSupplier format) {
+    public static Command raisingOr(Command.SetData write) {
         if (!ZnodePath.isWithin(write.path(), SEQUENCE)) {
             return write;
-        }
-        if (!FormatFeature.RAISED_SEQUENCES.isIn(format.getAsInt())) {
-            return new Command.Refused(ErrorCode.UNIMPLEMENTED);
         }
         String path =
                 write.path().equals(SEQUENCE) ? ZnodePath.ROOT : write.path().substring(SEQUENCE.length());
@@ -192,16 +183,14 @@ public final class OperatorPaths {
      * Deleting {@code /zookeeper/paddock/tree/PATH} deletes the subtree {@code /PATH}. The version is the maximum
      * number of znodes.
      */
-    private static Optional<Call> deletion(Command.Delete command, int format) {
+    private static Optional<Call> deletion(Command.Delete command) {
         if (!command.path().startsWith(TREE + "/")) {
             return Optional.empty();
         }
         int limit = command.version() < 0 ? TREE_LIMIT : Math.min(TREE_LIMIT, command.version());
-        Command tree = !FormatFeature.SUBTREE_DELETION.isIn(format)
-                ? new Command.Refused(ErrorCode.UNIMPLEMENTED)
-                : new Command.DeleteTree(command.path().substring(TREE.length()), limit);
+        Command tree = new Command.DeleteTree(command.path().substring(TREE.length()), limit);
         if (isUpload(tree) || isRemoval(tree)) {
-            return operationOf(tree, format);
+            return operationOf(tree);
         }
         return Optional.of(
                 command.version() == ALWAYS_THE_TREE

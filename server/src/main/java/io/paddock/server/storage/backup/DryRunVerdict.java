@@ -3,7 +3,7 @@ package io.paddock.server.storage.backup;
 /**
  * How far a server is with the trial of an upload.
  *
- * @param reason why the upload was refused; for one that has passed, what format 3 cannot restore; may be empty
+ * @param reason why the upload was refused, and otherwise empty
  */
 public record DryRunVerdict(Stage stage, String reason) {
 

@@ -2,9 +2,9 @@ package io.paddock.server.ensemble.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.command.EnsembleFormat;
 import io.paddock.command.ClusterMetadata;
 import io.paddock.command.ClusterMetadata.RestoreOutcome;
-import io.paddock.command.FormatFeature;
 import io.paddock.command.Setback;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +19,7 @@ class LogClockTest {
 
     private long clockMs = BEGIN_MS;
     private long steadyMs;
-    private int format = FormatFeature.TIME_SETBACK.since() - 1;
-    private boolean isConfirmed = true;
+    private boolean isConfirmed;
     private Setback setback = Setback.NONE;
     private RestoreOutcome restore = new RestoreOutcome(-1, false);
     private long logMs;
@@ -32,12 +31,12 @@ class LogClockTest {
                 () -> TimeUnit.MILLISECONDS.toNanos(steadyMs),
                 TICK_MS,
                 () -> isConfirmed,
-                () -> new ClusterMetadata(format, format, 1, restore, -1, 0, setback));
+                () -> new ClusterMetadata(EnsembleFormat.CURRENT, EnsembleFormat.CURRENT, 1, restore, -1, 0, setback));
     }
 
     /** Applies an entry, and returns its time. */
     private long write() {
-        long nextMs = Setback.timeAfter(logMs, log.nowMs(), format);
+        long nextMs = Setback.timeAfter(logMs, log.nowMs(), EnsembleFormat.CURRENT);
         setback = setback.after(logMs, nextMs);
         logMs = nextMs;
         return logMs;
@@ -89,7 +88,7 @@ class LogClockTest {
     }
 
     @Test
-    void beforeFormat8TheLogTimeNeverGoesBack() {
+    void withoutAConfirmedClockTheLogTimeNeverGoesBack() {
         log.lead(BEGIN_MS);
         pass(10_000);
         long before = log.nowMs();
@@ -132,8 +131,6 @@ class LogClockTest {
 
     @Test
     void theLogTimeGoesBackOnlyToAClockThatAnotherServerConfirms() {
-        format++;
-        isConfirmed = false;
         log.lead(BEGIN_MS + 8 * HOUR_MS);
         assertThat(log.nowMs()).isEqualTo(BEGIN_MS + 8 * HOUR_MS);
 
@@ -145,7 +142,7 @@ class LogClockTest {
     /** One period with a wrong clock, which is set and corrected at a restart or under a running leader. */
     @Test
     void afterAWrongClockNewTimesAreCorrectAndNoZnodeIsTooOld() {
-        format++;
+        isConfirmed = true;
         long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {
@@ -177,7 +174,6 @@ class LogClockTest {
 
     @Test
     void aZnodeFromABackupWhoseClockWasAheadIsNoOlderThanTheRestore() {
-        format++;
         log.lead(BEGIN_MS);
         pass(24 * HOUR_MS);
         long restoredMs = clockMs + HOUR_MS;

@@ -11,18 +11,17 @@ class ClientPortChangeTest {
 
     @ParameterizedTest
     @CsvSource({
-        ";3, ;3;4, true, accepted",
-        ";3, ;3;4, false, finalize the upgrade",
-        ";3, '', false, accepted",
-        ";;4, :observer;;4, true, accepted",
-        ";3;4, ;;4, true, cannot close",
-        ";3;4, ;3, true, cannot close"
+        ";3, ;3;4, accepted",
+        ";3, '', accepted",
+        ";;4, :observer;;4, accepted",
+        ";3;4, ;;4, cannot close",
+        ";3;4, ;3, cannot close"
     })
-    void aReconfigNeitherClosesAPortNorConfusesEarlierReleases(
-            String before, String wanted, boolean isFormatReached, String outcome) {
+    void aReconfigClosesNoPort(
+            String before, String wanted, String outcome) {
         var change = new ClientPortChange(
                 List.of(EnsembleMember.parse(1, "h:1:2" + before)), List.of(EnsembleMember.parse(1, "h:1:2" + wanted)));
 
-        assertThat(change.obstacle(isFormatReached).orElse("accepted")).contains(outcome);
+        assertThat(change.obstacle().orElse("accepted")).contains(outcome);
     }
 }

@@ -226,18 +226,6 @@ class FormatAgreementTest {
     }
 
     @Test
-    void aMemberThatIsTooOldIsStoppedAlsoWhileAnotherIsDown() {
-        apply(ControlCodec.encode(new ControlRecord.SetFormat(2)));
-        proposed.clear();
-        statuses.put(2, FIRST_RELEASE);
-
-        runFor(agreement(false));
-
-        assertThat(proposed).containsExactly(ControlCodec.encode(new ControlRecord.RequireFormat(2)));
-        assertThat(machine.format()).isEqualTo(2);
-    }
-
-    @Test
     void aReleaseThatIsTooOldForItsDataReportsThatToTheOtherServers() {
         List<String> reported = new ArrayList<>();
         FormatCheck check = new FormatCheck("0.7.0", reported::add);

@@ -97,19 +97,6 @@ final class StateRestorerTest {
     }
 
     @Test
-    void theTrialNamesATreeThatEarlierReleasesRestoreWrongly() throws IOException {
-        ForgedBackup many = new ForgedBackup();
-        for (int i = 0; i < 2_000; i++) {
-            many.with("/n" + i).with("/n" + i + "/child");
-        }
-
-        assertThat(verdictOn(new ForgedBackup().with("/a"))).isEqualTo(new DryRunVerdict(Stage.PASSED, ""));
-        assertThat(verdictOn(many)).isEqualTo(new DryRunVerdict(Stage.PASSED, "so many znodes"));
-        assertThat(verdictOn(new ForgedBackup().withAcl("/a", "\ud83d\ude00")).reason())
-                .contains("beyond U+FFFF");
-    }
-
-    @Test
     void anUploadThatChangedAfterItsTrialOrWasRefusedIsNotRestored() throws IOException {
         byte[] file = new ForgedBackup().with("/a").bytes();
         long upload = server.upload(file);

@@ -21,7 +21,6 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.apply.EntryApplier;
 import io.paddock.server.request.audit.AuditLog;
-import io.paddock.server.request.read.LogMarkers;
 import io.paddock.server.request.read.LongReplies;
 import io.paddock.server.request.read.ReadBarriers;
 import io.paddock.server.request.read.RecordLoader;
@@ -109,6 +108,13 @@ public final class OneServer {
         return readIndex.get();
     }
 
+    /** Stands for a read index: completes when the entries that are in the log now have been applied. */
+    private CompletableFuture<Void> afterEarlierEntries() {
+        CompletableFuture<Void> barrier = new CompletableFuture<>();
+        batcher.add(ServerRequester.write(new Owner(SERVER, 0), new Command.Sync(), outcome -> barrier.complete(null)));
+        return barrier;
+    }
+
     /** Returns the number of entries that wait to be applied. */
     int unappliedEntries() {
         return log.size();
@@ -143,12 +149,7 @@ public final class OneServer {
                 published,
                 batcher,
                 wakeups,
-                new ReadBarriers(
-                        isLinearizable,
-                        () -> readIndex.isPresent(),
-                        () -> readIndex.orElseThrow(),
-                        new LogMarkers(batcher, new Owner(SERVER, 0)),
-                        wakeups),
+                new ReadBarriers(isLinearizable, () -> readIndex.orElseGet(this::afterEarlierEntries), wakeups),
                 new RecordLoader(loaders, loaders.many(), () -> loadClockNanos.getAsLong()),
                 new ServerFeatures(TreeMap::new),
                 (wanted, identities, then) -> then.accept(Optional.empty()),

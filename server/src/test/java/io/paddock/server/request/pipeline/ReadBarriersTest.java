@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Syncs and reads that wait for a marker in the log, or for a read index. */
+/** Syncs and reads that wait for a read index. */
 class ReadBarriersTest {
 
     @TempDir
@@ -45,7 +45,7 @@ class ReadBarriersTest {
     }
 
     @Test
-    void waitingReadsShareAMarkAndLaterOnesGetTheNext() {
+    void theWaitingReadsOfSeveralClientsAreAllAnswered() {
         Client first = server.client();
         Client second = server.client();
 
@@ -100,7 +100,7 @@ class ReadBarriersTest {
     }
 
     @Test
-    void withAReadIndexSyncsAndReadsWriteNothing() {
+    void syncsAndReadsWriteNothing() {
         Client client = server.client();
         CompletableFuture<Void> first = server.nextReadIndex();
         client.send(new Call.Sync(Bytes.EMPTY), new Call.Ping());

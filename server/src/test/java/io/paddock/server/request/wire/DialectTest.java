@@ -9,9 +9,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.paddock.acl.Acl;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.command.Command;
-import io.paddock.command.EnsembleFormat;
 import io.paddock.command.ExpectedStat;
-import io.paddock.command.FormatFeature;
 import io.paddock.compact.TextSet;
 import io.paddock.compact.Texts;
 import io.paddock.outcome.Change;
@@ -111,7 +109,6 @@ final class DialectTest {
                     "00000001 00000004 2f612f62"));
 
     private final Outbox outbox = new Outbox(UnpooledByteBufAllocator.DEFAULT, new MemoryBudget(1 << 20));
-    private int format = EnsembleFormat.CURRENT;
 
     private record Write(int code, String request, Command command, String reply) {}
 
@@ -139,7 +136,7 @@ final class DialectTest {
 
     private Dialect dialect(boolean isEnabled, String handshake) throws IOException {
         Dialect dialect =
-                new Dialect(new KeeperExtensions(isEnabled, false, () -> format), outbox, counter -> {}, () -> {});
+                new Dialect(new KeeperExtensions(isEnabled, false), outbox, counter -> {}, () -> {});
         assertThat(dialect.accept(Handshake.read(bytes(handshake)))).isTrue();
         return dialect;
     }
@@ -253,29 +250,11 @@ final class DialectTest {
         assertThat(dialect(true, handshake).headerBytes()).isEqualTo(8);
     }
 
-    @ParameterizedTest
-    @CsvSource({"4, c5b4", "5, fff4"})
-    void theFlagsOfWritesAreAnnouncedOnlyInTheirFormat(int current, String flags) throws IOException {
-        format = current;
-
+    @Test
+    void theFlagsAnnounceAllExtensionsButTtl() throws IOException {
         Call call = ofClickHouse().read(OpCode.GET_DATA, bytes(READ_FLAGS));
 
-        assertThat(call).isEqualTo(new Call.Constant(Bytes.of(HexFormat.of().parseHex(flags))));
-    }
-
-    @Test
-    void anEarlierFormatKeepsTheNewWritesOutOfTheLog() throws IOException {
-        format = FormatFeature.CONDITIONAL_WRITES.since() - 1;
-        Command refused = new Command.Refused(ErrorCode.UNIMPLEMENTED);
-
-        for (Write write : WRITES) {
-            String multi = String.format(Locale.ROOT, "%08x 00 ffffffff", write.code()) + write.request() + END;
-
-            assertThat(ofClickHouse().read(OpCode.of(write.code()), bytes(write.request())))
-                    .isEqualTo(new Call.Write(refused));
-            assertThat(ofClickHouse().read(OpCode.MULTI, bytes(multi)))
-                    .isEqualTo(new Call.Write(new Command.Multi(List.of(refused))));
-        }
+        assertThat(call).isEqualTo(new Call.Constant(Bytes.of(HexFormat.of().parseHex("fff4"))));
     }
 
     @Test

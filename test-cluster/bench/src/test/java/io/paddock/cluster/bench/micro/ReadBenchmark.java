@@ -94,10 +94,7 @@ public class ReadBenchmark {
                 batcher,
                 new ClientWakeups(published.lock()),
                 new ReadBarriers(
-                        false,
-                        () -> false,
-                        CompletableFuture::new,
-                        CompletableFuture::new,
+                        false, CompletableFuture::new,
                         new ClientWakeups(published.lock())),
                 new RecordLoader(new RecordLoader.Threads(loaders, loaders, loaders), loaders, System::nanoTime),
                 new ServerFeatures(TreeMap::new),
