@@ -1,11 +1,9 @@
 package io.paddock.server.ensemble;
 
 import io.paddock.raft.FatalHandler;
-import io.paddock.server.ensemble.peer.PeerStatuses;
 import io.paddock.command.EnsembleFormat;
 import java.util.concurrent.CompletableFuture;
 import java.util.OptionalInt;
-import java.util.List;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
@@ -42,7 +40,6 @@ public final class EnsembleDuties {
     /** Releases, members and the znode change only with a start, a log entry or new lines, which end the idle time. */
     private static final Duration IDLE_PERIOD = Duration.ofMinutes(1);
 
-    private final int self;
     private final FatalHandler fatal;
     private final PeerChannel peers;
     private final boolean isStandalone;
@@ -81,7 +78,7 @@ public final class EnsembleDuties {
             ConfigNode config,
             ExecutorService worker,
             FatalHandler fatal) {
-        this.self = membership.id();
+        int self = membership.id();
         this.fatal = fatal;
         this.isStandalone = settings.isStandalone();
         this.peers = membership.peers();
@@ -151,15 +148,19 @@ public final class EnsembleDuties {
         stopWait.await();
     }
 
-    /** Exits if the other servers have started after this one, and formed an ensemble that it must not join. */
+    /** Exits if this server has caught up with a leader that keeps an older format, see {@link OlderEnsembleCheck}. */
     public void checkLeader() {
         OptionalInt leader = leadership.leader();
-        if (isRaised() || leader.isEmpty() || leader.getAsInt() == self || !leaderCheck.isDone()) {
+        // A new ensemble has no transaction yet, and is about to get its format.
+        boolean isSuspect = leadership.role() == Leadership.ServingRole.FOLLOWING && published.zxid() > 0 && !isRaised();
+        if (!isSuspect || leader.isEmpty() || !leaderCheck.isDone()) {
             return;
         }
-        leaderCheck = OlderEnsembleCheck.confirmedObstacle(
-                        peers.clusterId(), () -> PeerStatuses.of(List.of(leader.getAsInt()), peers::status))
-                .thenAccept(obstacle -> obstacle.filter(reason -> !isRaised())
+        int format = published.machine().format();
+        // If the leader does not answer, the next check asks again.
+        leaderCheck = peers.status(leader.getAsInt())
+                .thenAccept(status -> OlderEnsembleCheck.obstacleAsFollower(leader.getAsInt(), status, format)
+                        .filter(reason -> !isRaised())
                         .ifPresent(reason -> fatal.halt(reason, new IllegalStateException(reason))))
                 .toCompletableFuture();
     }

@@ -1,5 +1,15 @@
 package io.paddock.server.ensemble;
 
+import io.paddock.raft.RaftSettings;
+import io.paddock.server.storage.past.PastFiles;
+import io.paddock.raft.ratis.KeptLog;
+import io.paddock.command.EntryCodec;
+import io.paddock.command.ControlRecord;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.Batch;
+import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.nio.ByteBuffer;
 import io.paddock.command.ClusterMetadata;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.machine.CoordinationMachine;
@@ -9,7 +19,6 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.process.EventLoops;
-import io.paddock.server.ensemble.protocol.Stat;
 import io.paddock.server.ensemble.peer.PeerSettings;
 import io.paddock.server.ensemble.peer.PeerStatuses;
 import io.paddock.server.ensemble.peer.StatusClient;
@@ -24,11 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +42,11 @@ import org.slf4j.LoggerFactory;
  * follow in such a format. As the leader, it would raise the format, which stops the servers that do not support it and
  * ends the way back to their release.
  *
- * <p>The check never stops a server once its own state or that of a peer has been raised. An old server that returns after
- * that is the one that has to go. Servers that are down do not count, because stopping all of them is the remedy.
+ * <p>Release 0.7.0 does not report the format that it writes, so the data of this server stands for it: a finalization
+ * waits for all members. If this server has no data, it finds out when it has caught up with its leader.
+ *
+ * <p>The check never stops a server whose data is raised, or that finds a leader of this release. An old server that
+ * returns then is the one that has to go. Servers that are down do not count, because stopping all of them is the remedy.
  */
 public final class OlderEnsembleCheck {
     private static final Logger LOG = LoggerFactory.getLogger(OlderEnsembleCheck.class);
@@ -48,9 +56,6 @@ public final class OlderEnsembleCheck {
 
     /** A peer that takes longer counts as down. */
     private static final long ANSWER_MS = 3_000;
-
-    /** A server reports the statistics that the previous request has made it collect, so a finding needs a second one. */
-    private static final Executor AFTER_PAUSE = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Runnable::run);
 
     private OlderEnsembleCheck() {}
 
@@ -68,34 +73,29 @@ public final class OlderEnsembleCheck {
         if (stored.filter(own -> own.format() >= EnsembleFormat.OLDEST_WRITTEN).isPresent()) {
             return;
         }
-        long clusterId = stored.map(ClusterMetadata::clusterId).orElse(ClusterId.NONE);
-        PeerSettings peers = MembershipFactory.peers(
-                config,
-                MembershipFactory.raft(config, OptionalInt.empty(), data.log(), new KeyFiles(), MovedAddresses.NONE));
-        try (EventLoops loops = EventLoops.start(1);
-                StatusClient client = new StatusClient(peers, loops)) {
-            Optional<String> obstacle = confirmedObstacle(
-                            clusterId,
-                            () -> PeerStatuses.of(peers.others().keySet(), id -> client.status(
-                                            id, peers.others().get(id))
-                                    .orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS)))
-                    .toCompletableFuture()
-                    .join();
-            if (obstacle.isPresent()) {
-                throw new IOException(obstacle.get());
-            }
+        RaftSettings raft =
+                MembershipFactory.raft(config, OptionalInt.empty(), data.log(), new KeyFiles(), MovedAddresses.NONE);
+        Map<Integer, PeerStatus> answers = ask(MembershipFactory.peers(config, raft));
+        Optional<String> obstacle = obstacle(stored, answers);
+        if (obstacle.isPresent() && !logHasRaise(data, raft)) {
+            throw new IOException(obstacle.get());
         }
     }
 
+    /** Returns nothing for a store without a transaction, which shows nothing about the ensemble. */
     private static Optional<ClusterMetadata> storedMetadata(DataDirectory data) {
         try {
             if (!DurableFiles.exists(data.root())) {
                 return Optional.empty();
             }
             Path store = data.store(data.newestStore());
-            return DurableFiles.exists(store.resolve("CURRENT"))
-                    ? Optional.of(CoordinationMachine.metadataOf(taker -> WriteBehindStore.readOrigins(store, taker)))
-                    : Optional.empty();
+            if (!DurableFiles.exists(store.resolve("CURRENT"))) {
+                return Optional.empty();
+            }
+            ClusterMetadata own = CoordinationMachine.metadataOf(taker -> WriteBehindStore.readOrigins(store, taker));
+            boolean isKnown = own.format() >= EnsembleFormat.OLDEST_WRITTEN
+                    || WriteBehindStore.readPosition(store).zxid() > 0;
+            return isKnown ? Optional.of(own) : Optional.empty();
         } catch (IOException | StoreException unreadable) {
             // The start reports that, or repairs the store.
             LOG.debug("cannot read the format of the store", unreadable);
@@ -103,47 +103,76 @@ public final class OlderEnsembleCheck {
         }
     }
 
-    /** Completes with the obstacle that two rounds of answers in a row have shown. */
-    static CompletionStage<Optional<String>> confirmedObstacle(
-            long clusterId, Supplier<CompletableFuture<Map<Integer, PeerStatus>>> ask) {
-        Supplier<CompletionStage<Optional<String>>> round =
-                () -> ask.get().thenApply(answers -> obstacle(clusterId, answers));
-        return round.get()
-                .thenCompose(first -> first.isEmpty()
-                        ? CompletableFuture.completedFuture(first)
-                        : CompletableFuture.completedFuture(first).thenComposeAsync(same -> round.get(), AFTER_PAUSE));
+    private static Map<Integer, PeerStatus> ask(PeerSettings peers) {
+        try (EventLoops loops = EventLoops.start(1);
+                StatusClient client = new StatusClient(peers, loops)) {
+            return PeerStatuses.of(
+                            peers.others().keySet(),
+                            id -> client.status(id, peers.others().get(id)).orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS))
+                    .join();
+        }
     }
 
-    /** Returns why a server whose own state is not raised must exit, with the remedy. */
-    static Optional<String> obstacle(long clusterId, Map<Integer, PeerStatus> answers) {
+    /** After a crash, the store can lack a finalization that the log has. */
+    private static boolean logHasRaise(DataDirectory data, RaftSettings raft) throws IOException {
+        if (!DurableFiles.exists(raft.logDirectory())) {
+            return false;
+        }
+        Batch raise = ControlCodec.toBatch(new ControlRecord.SetFormat(EnsembleFormat.OLDEST_WRITTEN));
+        KeptLog log = PastFiles.in(data, raft.logDirectory()).log();
+        AtomicBoolean isFound = new AtomicBoolean();
+        long last = log.firstLive().orElse(0) - 1;
+        long before;
+        do {
+            before = last;
+            last = log.read(before, Long.MAX_VALUE, (entry, term, index) -> {
+                isFound.set(EntryCodec.decodeEntry(ByteBuffer.wrap(entry)).batches().contains(raise));
+                return !isFound.get();
+            });
+        } while (!isFound.get() && last > before);
+        return isFound.get();
+    }
+
+    /**
+     * Returns why a server whose data is not raised must not start, with the remedy.
+     *
+     * @param stored the metadata in its store, if that has a transaction
+     */
+    static Optional<String> obstacle(Optional<ClusterMetadata> stored, Map<Integer, PeerStatus> answers) {
+        long clusterId = stored.map(ClusterMetadata::clusterId).orElse(ClusterId.NONE);
         Map<Integer, PeerStatus> members = new TreeMap<>(answers);
         members.values().removeIf(status -> ClusterId.differ(clusterId, status.clusterId()));
-        if (members.values().stream().anyMatch(status -> formatOf(status) >= EnsembleFormat.OLDEST_WRITTEN)) {
+        if (members.values().stream().anyMatch(status -> status.leads() && !status.isOutdated() && !isPrevious(status))) {
             return Optional.empty();
         }
-        return members.entrySet().stream()
-                .filter(peer -> peer.getValue().isOutdated())
-                .findFirst()
-                .map(peer -> "server " + peer.getKey() + " runs a release before 0.7.0, and this release cannot run next"
-                        + " to it. Stop all servers, and then start them all with this release. Or start this server with"
-                        + " its earlier release again, and first upgrade the ensemble to 0.7.0 (docs/operate/upgrades.md)")
-                .or(() -> members.entrySet().stream()
-                        .filter(peer -> isNotFinalized(peer.getValue()))
-                        .findFirst()
-                        .map(peer -> "server " + peer.getKey() + " still writes format " + formatOf(peer.getValue())
-                                + ", and this release needs format " + EnsembleFormat.OLDEST_WRITTEN
-                                + ". Start this server with 0.7.0, and run the shell's 'upgrade finalize' first. Or stop"
-                                + " all servers, and then start them all with this release (docs/operate/upgrades.md)"));
+        return firstOf(members, PeerStatus::isOutdated)
+                .map(peer -> "server " + peer + " runs a release before 0.7.0, and this release cannot run next to it."
+                        + " Stop all servers of that release, and then start them with this one. To avoid a stop of the"
+                        + " service, start this server with that release again, and first upgrade the ensemble to 0.7.0"
+                        + " (docs/operate/upgrades.md)")
+                .or(() -> stored.flatMap(own ->
+                        firstOf(members, OlderEnsembleCheck::isPrevious).map(peer -> notFinalized(peer, own.format()))));
     }
 
-    /** A new ensemble has no transaction yet, and is about to raise its format. A starting server has no statistics. */
-    private static boolean isNotFinalized(PeerStatus status) {
-        return status.release().map(Release::version).orElse("").startsWith(PREVIOUS_RELEASE)
-                && status.stats().get(Stat.ZXID).orElse(0) > 0
-                && formatOf(status) > 0;
+    /** Returns why a server must exit that has caught up with this leader, and still has this older format. */
+    static Optional<String> obstacleAsFollower(int leader, PeerStatus status, int format) {
+        return isPrevious(status) ? Optional.of(notFinalized(leader, format)) : Optional.empty();
     }
 
-    private static long formatOf(PeerStatus status) {
-        return status.stats().get(Stat.FORMAT).orElse(0);
+    private static Optional<Integer> firstOf(Map<Integer, PeerStatus> members, Predicate<PeerStatus> condition) {
+        return members.keySet().stream()
+                .filter(id -> condition.test(members.get(id)))
+                .findFirst();
+    }
+
+    private static boolean isPrevious(PeerStatus status) {
+        return status.release().map(Release::version).orElse("").startsWith(PREVIOUS_RELEASE);
+    }
+
+    private static String notFinalized(int peer, int format) {
+        return "server " + peer + " runs 0.7.0, and the ensemble still writes format " + format
+                + ", but this release needs format " + EnsembleFormat.OLDEST_WRITTEN
+                + ". Start this server with 0.7.0, and run the shell's 'upgrade finalize' first. Or stop all servers,"
+                + " and then start them with this release (docs/operate/upgrades.md)";
     }
 }
