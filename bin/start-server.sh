@@ -182,8 +182,6 @@ case $status in
   *) state= ;;
 esac
 if [ -n "$state" ]; then
-  # A drop-in for the unit of 0.3.0, which had Type=forking, still has --daemon. NOTIFY_SOCKET alone may be another service's.
-  if [ -n "${PADDOCK_SYSTEMD_UNIT:-}" ] && [ -n "${NOTIFY_SOCKET:-}" ]; then systemd-notify --ready "--pid=$pid"; fi
   printf 'Paddock %s (process %s, log %s).\n' "$state" "$pid" "$log_file"
   [ -z "$console" ] || printf 'The web console is at %s\nTo log in there as an operator, open %s\n' "${console%% *}" "${console#* }"
   exit

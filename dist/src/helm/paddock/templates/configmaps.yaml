@@ -1,18 +1,4 @@
 {{- $name := include "paddock.name" . -}}
-{{- $old := lookup "v1" "ConfigMap" .Release.Namespace $name -}}
-{{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $old) .Release.Name }}
-# Pods of chart 0.3.0 mount this, so it stays unchanged. Delete it when they are gone.
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ $name }}
-  namespace: {{ .Release.Namespace | quote }}
-  labels:
-    {{- include "paddock.labels" . | nindent 4 }}
-data:
-  {{- toYaml $old.data | nindent 2 }}
-{{- end }}
----
 # The servers read this list while they run, and change the members of the ensemble to match it.
 apiVersion: v1
 kind: ConfigMap

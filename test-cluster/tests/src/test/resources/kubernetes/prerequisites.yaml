@@ -23,15 +23,6 @@ spec:
   versions:
     - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
 ---
-# As chart 0.3.0 leaves it.
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: paddock
-  labels: {app.kubernetes.io/managed-by: Helm}
-  annotations: {meta.helm.sh/release-name: zk, meta.helm.sh/release-namespace: daily}
-data: {zoo.cfg: earlier}
----
 apiVersion: v1
 kind: Secret
 metadata: {name: tenants}

@@ -72,11 +72,6 @@ final class DailyCommands {
         for (JsonNode identity : values.at("/operators/identities")) {
             assertThat(exec("cat /conf/zoo.cfg")).contains(identity.asText());
         }
-        JsonNode earlier = release.get("configmaps/paddock");
-        assertThat(earlier.at("/metadata/labels").has("helm.sh/chart"))
-                .as("the release keeps %s", earlier)
-                .isTrue();
-        assertThat(earlier.at("/data/zoo.cfg").asText()).isEqualTo("earlier");
     }
 
     private void useShell() throws IOException, InterruptedException {

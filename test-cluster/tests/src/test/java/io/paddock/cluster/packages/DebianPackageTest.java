@@ -103,25 +103,6 @@ final class DebianPackageTest {
 
     @Test
     @Tag("release")
-    void aDropInWithTheCommandOfTheForkingUnitStillStartsTheService() throws Exception {
-        assumeRoot();
-        configure(root.resolve("var/lib/forking"));
-        List<String> command = start();
-        command.set(command.indexOf("--systemd"), "--daemon");
-
-        ChildCommand.Result started = ChildCommand.run(command, TIMEOUT);
-
-        long pid = Long.parseLong(Files.readString(root.resolve("run/paddock/paddock.pid")));
-        ProcessHandle server = ProcessHandle.of(pid).orElseThrow();
-        try {
-            assertThat(started.output()).contains("MainPID=" + pid);
-        } finally {
-            server.destroyForcibly();
-        }
-    }
-
-    @Test
-    @Tag("release")
     void onlyAnInvalidConfigurationEndsTheRestarts() throws Exception {
         assumeRoot();
         Path config = root.resolve("etc/paddock/zoo.cfg");
