@@ -59,8 +59,7 @@ final class EarlyCommitTest {
 
     @ParameterizedTest
     @CsvSource({"3, 1", "5, 0"})
-    void aLeaderOffersFlushedEntriesOnlyWithThreeVoters(int voters, int offered)
-            throws IOException {
+    void aLeaderOffersFlushedEntriesOnlyWithThreeVoters(int voters, int offered) throws IOException {
         try (PlayedEnsemble ensemble = new PlayedEnsemble(directory, voters, TIMEOUTS)) {
             List<PlayedFollower> followers = lead(ensemble, voters);
             long commit = ensemble.node().raft().status().committedIndex();

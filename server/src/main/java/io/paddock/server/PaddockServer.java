@@ -1,6 +1,5 @@
 package io.paddock.server;
 
-import io.paddock.server.ensemble.OlderEnsembleCheck;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.clients.OperatorSecret;
 import io.paddock.outcome.ErrorCode;
@@ -29,6 +28,7 @@ import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.EnsembleDuties;
 import io.paddock.server.ensemble.Membership;
+import io.paddock.server.ensemble.OlderEnsembleCheck;
 import io.paddock.server.ensemble.PeerRequestHandler;
 import io.paddock.server.ensemble.PeerWriteDelays;
 import io.paddock.server.ensemble.Replication;

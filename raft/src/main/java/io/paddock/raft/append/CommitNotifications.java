@@ -99,8 +99,8 @@ final class CommitNotifications {
 
     /** Called when entries are sent. */
     void carried(AppendEntriesRequestProto request) {
-            notified = Math.max(notified, ofSentEntries(LeaderNote.in(request).committable()));
-            notifiedCommit = Math.max(notifiedCommit, ofSentEntries(request.getLeaderCommit()));
+        notified = Math.max(notified, ofSentEntries(LeaderNote.in(request).committable()));
+        notifiedCommit = Math.max(notifiedCommit, ofSentEntries(request.getLeaderCommit()));
     }
 
     /** Called when notifications may have been lost. */

@@ -163,7 +163,7 @@ public final class ProgressWatch {
         boolean isStoreFull = hasStalledData && sample.applied() < sample.committed();
         ServiceRule.Reason reason = serviceRule.look(view, stepMs, isStoreFull ? BacklogRule.LARGE_MS : timeoutMs);
         isBacklogExceeded = backlogRule.look(
-                        sample.backlog(division.getRaftLog()), stepMs, ServiceRule.limitMs(sample.leads(), timeoutMs));
+                sample.backlog(division.getRaftLog()), stepMs, ServiceRule.limitMs(sample.leads(), timeoutMs));
         if (isBacklogExceeded) {
             return Optional.of(Stall.Cause.DISK);
         }

@@ -57,8 +57,7 @@ public record RequestRules(
         return switch (call.kind()) {
             case WRITE -> {
                 Command command = ((Call.Write) call).command();
-                yield OperatorPaths.operationOf(command)
-                        .orElseGet(() -> new Call.Write(applyTo(command)));
+                yield OperatorPaths.operationOf(command).orElseGet(() -> new Call.Write(applyTo(command)));
             }
             case RECONFIG -> applyTo((Call.Reconfig) call);
             case GET_DATA -> OperatorPaths.operationOr((Call.GetData) call);

@@ -1,9 +1,7 @@
 package io.paddock.server.ensemble;
 
-import io.paddock.raft.FatalHandler;
 import io.paddock.command.EnsembleFormat;
-import java.util.concurrent.CompletableFuture;
-import java.util.OptionalInt;
+import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleSettings;
@@ -26,6 +24,8 @@ import io.paddock.server.process.SingleFlight;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.WriteBatcher;
 import java.time.Duration;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BooleanSupplier;
@@ -91,14 +91,7 @@ public final class EnsembleDuties {
 
         ListedServers servers = membership.listed();
         this.absent = new AbsentObservers(servers, config, peers, worker);
-        this.members = new ReconfigCoordinator(
-                self,
-                settings.syncLimitMs(),
-                raft,
-                peers,
-                config,
-                servers,
-                absent);
+        this.members = new ReconfigCoordinator(self, settings.syncLimitMs(), raft, peers, config, servers, absent);
         this.mirror = new EnsembleMirror(config, servers, absent, batcher, membership.owner());
         this.listed = new ListedMembers(self, servers, config, mirror, peers, worker);
         this.listedFile = membership.listedFile();
@@ -152,7 +145,8 @@ public final class EnsembleDuties {
     public void checkLeader() {
         OptionalInt leader = leadership.leader();
         // A new ensemble has no transaction yet, and is about to get its format.
-        boolean isSuspect = leadership.role() == Leadership.ServingRole.FOLLOWING && published.zxid() > 0 && !isRaised();
+        boolean isSuspect =
+                leadership.role() == Leadership.ServingRole.FOLLOWING && published.zxid() > 0 && !isRaised();
         if (!isSuspect || leader.isEmpty() || !leaderCheck.isDone()) {
             return;
         }

@@ -1,6 +1,5 @@
 package io.paddock.server.ensemble;
 
-import io.paddock.server.ensemble.admission.EarlierFiles;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.DamagedLogException;
 import io.paddock.raft.FatalHandler;
@@ -11,6 +10,7 @@ import io.paddock.raft.SnapshotFiles;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ClusterId;
+import io.paddock.server.ensemble.admission.EarlierFiles;
 import io.paddock.server.ensemble.admission.LocalFacts;
 import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.peer.PeerChannel;

@@ -1,39 +1,39 @@
 package io.paddock.server.ensemble;
 
-import io.paddock.raft.RaftSettings;
-import io.paddock.server.storage.past.PastFiles;
-import io.paddock.raft.ratis.KeptLog;
-import io.paddock.command.EntryCodec;
-import io.paddock.command.ControlRecord;
-import io.paddock.command.ControlCodec;
 import io.paddock.command.Batch;
-import java.util.function.Predicate;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.nio.ByteBuffer;
 import io.paddock.command.ClusterMetadata;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
+import io.paddock.command.EntryCodec;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.MovedAddresses;
+import io.paddock.raft.RaftSettings;
+import io.paddock.raft.ratis.KeptLog;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.admission.ClusterId;
-import io.paddock.server.security.tls.KeyFiles;
-import io.paddock.server.process.EventLoops;
 import io.paddock.server.ensemble.peer.PeerSettings;
 import io.paddock.server.ensemble.peer.PeerStatuses;
 import io.paddock.server.ensemble.peer.StatusClient;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.Release;
+import io.paddock.server.process.EventLoops;
+import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
+import io.paddock.server.storage.past.PastFiles;
 import io.paddock.store.StoreException;
 import io.paddock.store.WriteBehindStore;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,7 +126,8 @@ public final class OlderEnsembleCheck {
         do {
             before = last;
             last = log.read(before, Long.MAX_VALUE, (entry, term, index) -> {
-                isFound.set(EntryCodec.decodeEntry(ByteBuffer.wrap(entry)).batches().contains(raise));
+                isFound.set(
+                        EntryCodec.decodeEntry(ByteBuffer.wrap(entry)).batches().contains(raise));
                 return !isFound.get();
             });
         } while (!isFound.get() && last > before);
@@ -142,7 +143,8 @@ public final class OlderEnsembleCheck {
         long clusterId = stored.map(ClusterMetadata::clusterId).orElse(ClusterId.NONE);
         Map<Integer, PeerStatus> members = new TreeMap<>(answers);
         members.values().removeIf(status -> ClusterId.differ(clusterId, status.clusterId()));
-        if (members.values().stream().anyMatch(status -> status.leads() && !status.isOutdated() && !isPrevious(status))) {
+        if (members.values().stream()
+                .anyMatch(status -> status.leads() && !status.isOutdated() && !isPrevious(status))) {
             return Optional.empty();
         }
         return firstOf(members, PeerStatus::isOutdated)
@@ -150,8 +152,8 @@ public final class OlderEnsembleCheck {
                         + " Stop all servers of that release, and then start them with this one. To avoid a stop of the"
                         + " service, start this server with that release again, and first upgrade the ensemble to 0.7.0"
                         + " (docs/operate/upgrades.md)")
-                .or(() -> stored.flatMap(own ->
-                        firstOf(members, OlderEnsembleCheck::isPrevious).map(peer -> notFinalized(peer, own.format()))));
+                .or(() -> stored.flatMap(own -> firstOf(members, OlderEnsembleCheck::isPrevious)
+                        .map(peer -> notFinalized(peer, own.format()))));
     }
 
     /** Returns why a server must exit that has caught up with this leader, and still has this older format. */

@@ -19,8 +19,7 @@ class RequestRulesTest {
 
     private static final List<AclEntry> OPEN = List.of(new AclEntry(Permission.ALL, "world", "anyone"));
     private static final List<AclEntry> STRANGE = List.of(new AclEntry(Permission.ALL, "strange", "x"));
-    private static final RequestRules RULES =
-            new RequestRules(false, false, true, false, Set.of("world", "digest"));
+    private static final RequestRules RULES = new RequestRules(false, false, true, false, Set.of("world", "digest"));
 
     private static final Call RECONFIG = new Call.Reconfig(false, "", "1", "", -1);
 

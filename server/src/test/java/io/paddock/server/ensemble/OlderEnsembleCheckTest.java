@@ -2,8 +2,8 @@ package io.paddock.server.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.machine.CoordinationMachine;
 import io.paddock.command.ClusterMetadata;
+import io.paddock.machine.CoordinationMachine;
 import io.paddock.server.ensemble.protocol.PeerStatus;
 import io.paddock.server.ensemble.protocol.PeerStatusCodec;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,8 @@ final class OlderEnsembleCheckTest {
         "false, 0.7.0 0.7.0-leader, starts"
     })
     void aServerExitsOnlyForARunningEnsembleThatIsNotRaised(boolean hasOldData, String peers, String outcome) {
-        Optional<ClusterMetadata> stored = Optional.of(CoordinationMachine.metadataOf(noOrigins -> {})).filter(any -> hasOldData);
+        Optional<ClusterMetadata> stored =
+                Optional.of(CoordinationMachine.metadataOf(noOrigins -> {})).filter(any -> hasOldData);
 
         assertThat(OlderEnsembleCheck.obstacle(stored, answers(peers)).orElse("starts"))
                 .startsWith(outcome);

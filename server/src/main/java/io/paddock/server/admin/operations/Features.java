@@ -33,7 +33,7 @@ public final class Features {
         if (clusterId != 0) {
             features.put("cluster.id", HexFormat.of().toHexDigits(clusterId));
         }
-            features.put(ServerFeatures.TREE_ZNODES, String.valueOf(OperatorPaths.TREE_LIMIT));
+        features.put(ServerFeatures.TREE_ZNODES, String.valueOf(OperatorPaths.TREE_LIMIT));
         features.put("format", String.valueOf(state.machine().format()));
         features.put("format.supported", String.valueOf(EnsembleFormat.CURRENT));
         features.put("linearizable.reads", String.valueOf(config.requests().linearizableReads()));
@@ -43,8 +43,7 @@ public final class Features {
         features.put("product", "paddock");
         features.put("quotas.enforced", String.valueOf(config.znodes().enforcesQuota()));
         features.put("release", ProductVersion.release());
-        features.put(
-                "sequence.raise", "true");
+        features.put("sequence.raise", "true");
         features.put("server.id", String.valueOf(id));
         features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));
         features.put("znode.kinds", String.valueOf(ZnodeKinds.PATHS_MAX));

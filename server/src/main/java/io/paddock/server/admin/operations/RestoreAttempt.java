@@ -45,8 +45,7 @@ final class RestoreAttempt {
      *
      * @param verdicts by server, with nothing for one that did not answer
      */
-    Optional<Conclusion> take(
-            SortedMap<Integer, Optional<DryRunVerdict>> verdicts, long nowNanos) {
+    Optional<Conclusion> take(SortedMap<Integer, Optional<DryRunVerdict>> verdicts, long nowNanos) {
         boolean isAnyBehind = false;
         runningNanos.keySet().retainAll(verdicts.keySet());
         for (Map.Entry<Integer, Optional<DryRunVerdict>> answer : verdicts.entrySet()) {
@@ -64,8 +63,8 @@ final class RestoreAttempt {
         }
         boolean mustWait = !runningNanos.isEmpty() || (isAnyBehind && nowNanos - beginNanos < SILENCE_NANOS_MAX);
         return mustWait || !hasAnyPassed
-? Optional.empty()
-: Optional.of(new Conclusion(ControlCodec.encode(new ControlRecord.RestoreVerified(version)), ""));
+                ? Optional.empty()
+                : Optional.of(new Conclusion(ControlCodec.encode(new ControlRecord.RestoreVerified(version)), ""));
     }
 
     private void note(int server, DryRunVerdict verdict, long nowNanos) {

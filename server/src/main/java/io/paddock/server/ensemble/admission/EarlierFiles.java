@@ -1,12 +1,12 @@
 package io.paddock.server.ensemble.admission;
 
-import java.util.List;
-import java.util.ArrayList;
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.ensemble.admission.ServerRecord.Condition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The files that only earlier releases write. Releases before 0.4.0 keep parts of the {@link ServerRecord} in three files

@@ -130,8 +130,7 @@ public final class LogClock {
     }
 
     private boolean mayGoBack(long gapMs) {
-        return gapMs > Math.max(toleranceMs, Setback.IGNORED_MS)
-                && isConfirmed.getAsBoolean();
+        return gapMs > Math.max(toleranceMs, Setback.IGNORED_MS) && isConfirmed.getAsBoolean();
     }
 
     @GuardedBy("this")

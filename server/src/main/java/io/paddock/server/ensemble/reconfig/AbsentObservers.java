@@ -43,8 +43,7 @@ public final class AbsentObservers {
     /** The absent observers that this server has found as the leader of a term. */
     private record Sighting(long term, long version, List<EnsembleMember> observers) {}
 
-    public AbsentObservers(
-            ListedServers listed, ConfigNode config, PeerChannel peers, ExecutorService worker) {
+    public AbsentObservers(ListedServers listed, ConfigNode config, PeerChannel peers, ExecutorService worker) {
         this.listed = listed;
         this.config = config;
         this.peers = peers;

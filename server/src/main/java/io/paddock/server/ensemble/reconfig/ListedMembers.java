@@ -90,8 +90,7 @@ public final class ListedMembers {
             // The znode will be written soon, and the next change has to start from it.
             return;
         }
-        Optional<String> hindrance =
-                hindrance(members, RaftMembers.raft(listed));
+        Optional<String> hindrance = hindrance(members, RaftMembers.raft(listed));
         if (hindrance.isPresent()) {
             warn("the configuration lists servers " + roster + ", but the members are " + RaftMember.roster(members)
                     + ": " + hindrance.get());

@@ -88,8 +88,7 @@ public final class Reconfigurations implements EnsembleChanger {
         if (plan.error() != ErrorCode.OK) {
             return refused(plan.error());
         }
-        Optional<String> obstacle = new ClientPortChange(content.ensemble().members(), plan.members())
-                .obstacle();
+        Optional<String> obstacle = new ClientPortChange(content.ensemble().members(), plan.members()).obstacle();
         if (obstacle.isPresent()) {
             LOG.warn("cannot change the client ports: {}", obstacle.get());
             return refused(ErrorCode.BAD_ARGUMENTS);

@@ -117,7 +117,7 @@ public final class RestoreDryRun {
         try {
             try {
                 verify(wanted);
-return new DryRunVerdict(Stage.PASSED, "");
+                return new DryRunVerdict(Stage.PASSED, "");
             } finally {
                 if (kept.isEmpty()) {
                     DataDirectory.delete(work);

@@ -1,8 +1,8 @@
 package io.paddock.server.http.api;
 
-import io.paddock.outcome.ErrorCode;
 import io.paddock.acl.Permission;
 import io.paddock.command.Command;
+import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.tree.Bytes;
 import java.nio.charset.StandardCharsets;

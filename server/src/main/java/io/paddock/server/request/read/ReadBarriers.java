@@ -29,10 +29,7 @@ public final class ReadBarriers {
      * @param isLinearizable whether all reads of the tree wait
      * @param readIndex returns the barrier for a read that has just arrived
      */
-    public ReadBarriers(
-            boolean isLinearizable,
-            Supplier<CompletableFuture<Void>> readIndex,
-            ClientWakeups wakeups) {
+    public ReadBarriers(boolean isLinearizable, Supplier<CompletableFuture<Void>> readIndex, ClientWakeups wakeups) {
         this.isLinearizable = isLinearizable;
         this.readIndex = readIndex;
         this.wakeups = wakeups;

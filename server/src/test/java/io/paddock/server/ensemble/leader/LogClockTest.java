@@ -2,9 +2,9 @@ package io.paddock.server.ensemble.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.command.EnsembleFormat;
 import io.paddock.command.ClusterMetadata;
 import io.paddock.command.ClusterMetadata.RestoreOutcome;
+import io.paddock.command.EnsembleFormat;
 import io.paddock.command.Setback;
 import java.util.ArrayList;
 import java.util.List;

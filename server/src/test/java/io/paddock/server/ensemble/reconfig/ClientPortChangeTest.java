@@ -17,8 +17,7 @@ class ClientPortChangeTest {
         ";3;4, ;;4, cannot close",
         ";3;4, ;3, cannot close"
     })
-    void aReconfigClosesNoPort(
-            String before, String wanted, String outcome) {
+    void aReconfigClosesNoPort(String before, String wanted, String outcome) {
         var change = new ClientPortChange(
                 List.of(EnsembleMember.parse(1, "h:1:2" + before)), List.of(EnsembleMember.parse(1, "h:1:2" + wanted)));
 

@@ -135,8 +135,7 @@ final class DialectTest {
     }
 
     private Dialect dialect(boolean isEnabled, String handshake) throws IOException {
-        Dialect dialect =
-                new Dialect(new KeeperExtensions(isEnabled, false), outbox, counter -> {}, () -> {});
+        Dialect dialect = new Dialect(new KeeperExtensions(isEnabled, false), outbox, counter -> {}, () -> {});
         assertThat(dialect.accept(Handshake.read(bytes(handshake)))).isTrue();
         return dialect;
     }

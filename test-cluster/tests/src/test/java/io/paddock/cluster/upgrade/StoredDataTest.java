@@ -6,13 +6,13 @@ import static org.apache.zookeeper.ZooDefs.Ids.OPEN_ACL_UNSAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.command.EnsembleFormat;
 import io.paddock.cluster.checker.ReplicaChecker;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.command.EnsembleFormat;
 import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -93,9 +93,7 @@ public class ReadBenchmark {
                 published,
                 batcher,
                 new ClientWakeups(published.lock()),
-                new ReadBarriers(
-                        false, CompletableFuture::new,
-                        new ClientWakeups(published.lock())),
+                new ReadBarriers(false, CompletableFuture::new, new ClientWakeups(published.lock())),
                 new RecordLoader(new RecordLoader.Threads(loaders, loaders, loaders), loaders, System::nanoTime),
                 new ServerFeatures(TreeMap::new),
                 (wanted, identities, then) -> then.accept(Optional.empty()),
