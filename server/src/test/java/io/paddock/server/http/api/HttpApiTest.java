@@ -163,6 +163,13 @@ class HttpApiTest {
         assertThat(server.sendAs("", "GET /znodes/", new byte[0]).statusCode()).isEqualTo(401);
     }
 
+    @Test
+    void aQuotedIdentityInTheAclHeaderIsOneEntry() throws Exception {
+        send("PUT /znodes/quoted", "", "Paddock-Acl", "\"digest:a\\u002cb:h=\":r, auth::cdrwa");
+
+        assertThat(send("GET /acls/quoted", "").body()).contains("\"a,b:h=\"");
+    }
+
     /** ZooKeeper has trusted such a header (CVE-2024-51504). */
     @Test
     void aCallerCannotClaimAnotherAddress() throws Exception {
