@@ -127,14 +127,11 @@ class HintsTest {
     }
 
     @Test
-    void anIniSectionInPropertiesCausesAWarning() throws IOException {
-        String source = Files.writeString(directory.resolve("a.properties"), "[db]\n[0]=[a]\n[my cache]\n")
+    void anIniSectionInPropertiesIsAnError() throws IOException {
+        String source = Files.writeString(directory.resolve("a.properties"), "[0]=[a]\n[1]=\n[my cache]\n")
                 .toString();
 
-        assertThat(run(true, "plan", source))
-                .contains("! Warning: " + source + ":1: this looks like an INI section", source + ":3: ")
-                .doesNotContain(source + ":2: ");
-        assertThat(run(false, "plan", source)).contains("! Warning: " + source + ":1: ");
+        assertThat(run(false, "plan", source)).contains(source + ":3: this is an INI section");
     }
 
     @Test

@@ -41,7 +41,7 @@ public final class ProvisionOptions {
         return syntax.value("path", "the znode that the source is mounted on (default: as declared, or /)", "--root")
                 .values("file", "a source that overrides it; may be given several times", "--overlay")
                 .flag("replace ${NAME} in the files of a directory too", "--env")
-                .flag("store all text as it is, without replacing variables", "--literal")
+                .flag("store names such as $schema and all text as written, without replacing variables", "--literal")
                 .value(
                         "format",
                         "yaml, json, properties, env, zkui or zk-shell (default: by name and content)",

@@ -26,6 +26,11 @@ public final class InputFiles {
         }
     }
 
+    /** Like {@link #decode}, but reads a text that is not UTF-8 as ISO 8859-1, as {@code PropertyResourceBundle} does. */
+    public static String decodeProperties(String name, byte[] bytes) {
+        return TextFile.decodeProperties(bytes);
+    }
+
     /**
      * Decodes the bytes of a source, without its byte-order mark.
      *

@@ -14,8 +14,9 @@ public final class PropertiesFile {
      * A key with its value.
      *
      * @param where the file and the line
+     * @param line the property as it is written
      */
-    public record Property(String key, String value, String where) {}
+    public record Property(String key, String value, String where, String line) {}
 
     /**
      * Returns the properties in their order. A key may occur twice.
@@ -33,7 +34,7 @@ public final class PropertiesFile {
         refuseFalseBlank(where, "the key", line.escapedKey());
         refuseFalseBlank(where, "the value", line.escapedValue());
         try {
-            return new Property(line.key(), line.value(), where);
+            return new Property(line.key(), line.value(), where, line.text());
         } catch (InvalidTextException e) {
             throw ShellFailure.usage(file + ":" + e.getMessage());
         }

@@ -51,6 +51,11 @@ record Desired(
         return new Desired(true, content, isSecret, true, acl, kind, sequence, where, supply);
     }
 
+    /** Returns a copy that decides the data, which is null if the source leaves it out. */
+    Desired withGivenContent() {
+        return new Desired(true, content, isSecret, isAclGiven, acl, kind, sequence, where, supply);
+    }
+
     Desired withAcl(List<ACL> other) {
         return new Desired(isContentGiven, content, isSecret, true, other, kind, sequence, where, supply);
     }

@@ -92,6 +92,29 @@ public final class DesiredTree {
         return ZnodePaths.innermost(subtreeAcls.keySet(), "/" + path).map(subtreeAcls::get);
     }
 
+    /**
+     * Returns whether a path is at or below a numbered child of a znode that this source stores with {@code $lists:
+     * children}. A list is one value, so its surplus elements go even without {@code --prune}: a program would otherwise
+     * still read them.
+     */
+    boolean isInElement(String path) {
+        for (String at = "/" + path; !at.equals("/"); at = ZnodePaths.parent(at)) {
+            String list = ZnodePaths.parent(at).substring(1);
+            if (ListFormat.isElement(ZnodePaths.name(at)) && hasDataOf(list) && hasElements(listFormats, list)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Optional<ListFormat> listFormat(Map<String, ListFormat> formats, String path) {
+        return ZnodePaths.innermost(formats.keySet(), "/" + path).map(formats::get);
+    }
+
+    private static boolean hasElements(Map<String, ListFormat> formats, String path) {
+        return listFormat(formats, path).filter(ListFormat.CHILDREN::equals).isPresent();
+    }
+
     /** Returns the same tree, which leaves all sequence numbers as they come. */
     public DesiredTree withoutNumbers() {
         NavigableMap<String, Desired> changed = new TreeMap<>(written);
@@ -212,7 +235,7 @@ public final class DesiredTree {
         if (root.kind() != SourceNode.Kind.CHILDREN && root.kind() != SourceNode.Kind.NOTHING) {
             throw SourceNode.failure(root.where(), "the source must be a mapping from znode names to their content");
         }
-        Builder builder = new Builder(znodes, reading);
+        Builder builder = new Builder(znodes, reading, base.listFormats);
         builder.subtreeAcls.putAll(base.subtreeAcls);
         builder.listFormats.putAll(base.listFormats);
         builder.add("", root);
@@ -233,9 +256,14 @@ public final class DesiredTree {
      *
      * @param environment the variables
      * @param isSubstituting whether to replace {@code ${NAME}}
+     * @param isLiteral whether a key that begins with a dollar sign may be a name, see {@link Directives#isOne}
      * @param folder the folder for the files of secrets
      */
-    record Reading(Map<String, String> environment, boolean isSubstituting, Path folder) {
+    record Reading(Map<String, String> environment, boolean isSubstituting, boolean isLiteral, Path folder) {
+        Reading(Map<String, String> environment, boolean isSubstituting, Path folder) {
+            this(environment, isSubstituting, false, folder);
+        }
+
         String substitute(String text, String where, Variables.Listener listener) {
             return isSubstituting ? Variables.replace(environment, text, where, listener) : text;
         }
@@ -270,35 +298,105 @@ public final class DesiredTree {
         private final List<String> emptyVariables = new ArrayList<>();
         private String secretSource = "";
 
-        Builder(NavigableMap<String, Desired> znodes, Reading reading) {
+        /** The formats of the tree below, whose lists an overlay replaces as a whole. */
+        private final Map<String, ListFormat> formatsBelow;
+
+        Builder(NavigableMap<String, Desired> znodes, Reading reading, Map<String, ListFormat> formatsBelow) {
             this.znodes = znodes;
             this.reading = reading;
+            this.formatsBelow = formatsBelow;
         }
 
         void add(String path, SourceNode node) {
             checkPath(path, node.where());
             if (isTrue(node, "$delete")) {
-                Iterator<String> following = znodes.tailMap(path, true).keySet().iterator();
-                while (following.hasNext() && ZnodePaths.isWithin("/" + path, "/" + following.next())) {
-                    following.remove();
-                }
-                subtreeAcls.keySet().removeIf(other -> ZnodePaths.isWithin("/" + path, other));
+                refuseOtherKeys(path, node);
+                remove(path);
                 return;
             }
             SourceNode lists = node.children().get("$lists");
             if (lists != null) {
                 listFormats.put("/" + path, ListFormat.of(lists));
             }
-            znodes.merge(path, desired(path, node), Desired::under);
+            Desired desired = desired(path, node);
+            znodes.merge(path, desired, Desired::under);
+            if (desired.isContentGiven() && hasElements(formatsBelow, path)) {
+                removeElements(path);
+            }
+            SourceNode data = node.children().getOrDefault("$data", node);
+            if (data.kind() == SourceNode.Kind.LIST && hasElements(listFormats, path)) {
+                addElements(path, node, data);
+            }
             for (Map.Entry<String, SourceNode> child : node.children().entrySet()) {
-                String key = child.getKey();
-                boolean isName = !key.startsWith("$") || key.startsWith("$$");
-                if (isName) {
-                    String name = key.startsWith("$$") ? key.substring(1) : key;
-                    if (name.isEmpty() || name.indexOf('/') >= 0) {
-                        throw SourceNode.failure(child.getValue().where(), "'" + name + "' is not a valid znode name");
-                    }
-                    add(path.isEmpty() ? name : path + "/" + name, child.getValue());
+                if (!Directives.isOne(child.getKey(), reading.isLiteral())) {
+                    add(below(path, name(child.getKey(), child.getValue())), child.getValue());
+                }
+            }
+        }
+
+        private static String below(String path, String name) {
+            return path.isEmpty() ? name : path + "/" + name;
+        }
+
+        private static String name(String key, SourceNode value) {
+            String name = Directives.name(key);
+            if (name.isEmpty()) {
+                throw SourceNode.failure(value.where(), "'' is not a valid znode name");
+            }
+            if (name.indexOf('/') >= 0) {
+                throw SourceNode.failure(
+                        value.where(),
+                        "'" + name + "' is not a valid znode name, because a slash separates znodes; nest its parts,"
+                                + " as in {a: {b: value}} for a/b, or store the whole file with 'put PATH @FILE'");
+            }
+            return name;
+        }
+
+        private static void refuseOtherKeys(String path, SourceNode node) {
+            node.children().forEach((key, value) -> {
+                if (!key.equals("$delete") && !isOfTop(path, key)) {
+                    throw SourceNode.failure(
+                            value.where(), "'" + key + "' has no effect next to $delete; remove one of them");
+                }
+            });
+        }
+
+        private void remove(String path) {
+            Iterator<String> following = znodes.tailMap(path, true).keySet().iterator();
+            while (following.hasNext() && ZnodePaths.isWithin("/" + path, "/" + following.next())) {
+                following.remove();
+            }
+            subtreeAcls.keySet().removeIf(other -> ZnodePaths.isWithin("/" + path, other));
+        }
+
+        private void removeElements(String path) {
+            for (int index = 0; znodes.containsKey(below(path, ListFormat.element(index))); index++) {
+                remove(below(path, ListFormat.element(index)));
+            }
+        }
+
+        private void addElements(String path, SourceNode node, SourceNode list) {
+            boolean isAclShallow = node.children().containsKey("$acl") && !node.children().containsKey("$subtreeAcl");
+            if (isAclShallow || isTrue(node, "$sensitive")) {
+                throw SourceNode.failure(
+                        list.where(),
+                        "the elements of this list are znodes, which $acl and $sensitive do not cover;"
+                                + " use $subtreeAcl, and mark each secret element");
+            }
+            for (int index = 0; index < list.list().size(); index++) {
+                SourceNode element = list.list().get(index);
+                if (isTrue(element, "$delete")) {
+                    throw SourceNode.failure(element.where(), "$delete would leave a gap; write the list without it");
+                }
+                add(below(path, ListFormat.element(index)), element);
+            }
+            // Another element may have been at the same position before, and none of its data must remain.
+            for (Map.Entry<String, Desired> znode : znodes.tailMap(path, false).entrySet()) {
+                if (!ZnodePaths.isWithin("/" + path, "/" + znode.getKey())) {
+                    break;
+                }
+                if (!znode.getValue().isContentGiven()) {
+                    znodes.put(znode.getKey(), znode.getValue().withGivenContent());
                 }
             }
         }
@@ -422,15 +520,19 @@ public final class DesiredTree {
         }
 
         private Content list(String path, SourceNode value) {
-            ListFormat format = ZnodePaths.innermost(listFormats.keySet(), "/" + path)
-                    .map(listFormats::get)
-                    .orElseThrow(
-                            () -> notData(value)
-                                    .withHint(
-                                            (path.isEmpty() ? "the whole source" : "'" + path + "'")
-                                                    + " is a list. Add '$lists: json' or '$lists: {join: \",\"}' above it, or write it"
-                                                    + " as children: {\"0\": \"a\", \"1\": \"b\"}. 'put PATH @FILE' stores a whole file."));
-            return Content.of(format.text(value, element -> text(element, this::note)));
+            ListFormat format = listFormat(listFormats, path).orElseThrow(() -> withoutFormat(path, value));
+            if (format.equals(ListFormat.CHILDREN)) {
+                return Content.NULL;
+            }
+            return Content.of(format.text(value, element -> text(element, this::note), reading.isLiteral()));
+        }
+
+        private static ShellFailure withoutFormat(String path, SourceNode list) {
+            return notData(list)
+                    .withHint((path.isEmpty() ? "the whole source" : "'" + path + "'")
+                            + " is a list. Add '$lists: children' above it to store its elements as children, [0], [1]"
+                            + " and so on, which Spring binds. For a program that parses one value, add '$lists: json'"
+                            + " or '$lists: {join: \",\"}'. 'put PATH @FILE' stores a whole file.");
         }
 
         private static ShellFailure notData(SourceNode value) {
@@ -459,14 +561,17 @@ public final class DesiredTree {
             return reading.substitute(value.text(), value.where(), listener);
         }
 
-        private static void checkDirective(String path, String key, SourceNode value) {
-            boolean isDirective = key.startsWith("$") && !key.startsWith("$$");
-            boolean isTop = path.isEmpty() && (key.equals("$exact") || key.equals("$base") || Declaration.isKey(key));
-            if (isDirective && !isTop) {
+        private void checkDirective(String path, String key, SourceNode value) {
+            if (Directives.isOne(key, reading.isLiteral()) && !isOfTop(path, key)) {
                 throw SourceNode.failure(
                         value.where(),
-                        key + " is not a valid directive here; write a name that begins with a dollar sign as $" + key);
+                        key + " is not a valid directive here; write a name that begins with a dollar sign as $" + key
+                                + (Directives.isOne(key, true) ? "" : ", or add --literal"));
             }
+        }
+
+        private static boolean isOfTop(String path, String key) {
+            return path.isEmpty() && (key.equals("$exact") || key.equals("$base") || Declaration.isKey(key));
         }
 
         private static void checkPath(String path, String where) {

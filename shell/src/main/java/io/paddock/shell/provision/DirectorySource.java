@@ -48,6 +48,9 @@ final class DirectorySource {
         boolean isStated = false;
         if (!Files.notExists(directives, LinkOption.NOFOLLOW_LINKS)) {
             SourceNode extra = JsonSource.parse(directives.toString(), InputFiles.read(directives));
+            if (extra.kind() != SourceNode.Kind.CHILDREN && extra.kind() != SourceNode.Kind.NOTHING) {
+                throw SourceNode.failure(extra.where(), "expected an object with paths and their directives");
+            }
             extra.children().forEach((key, node) -> merge(root, key, node));
             isStated = extra.kind() == SourceNode.Kind.CHILDREN;
         }
@@ -141,9 +144,15 @@ final class DirectorySource {
     }
 
     private static void merge(SourceNode root, String key, SourceNode extra) {
+        if (key.equals("$base")) {
+            throw SourceNode.failure(extra.where(), "a directory has no $base; name the directory with --overlay");
+        }
         if (!key.startsWith("/")) {
             root.add(key, extra);
             return;
+        }
+        if (extra.kind() != SourceNode.Kind.CHILDREN && extra.kind() != SourceNode.Kind.NOTHING) {
+            throw SourceNode.failure(extra.where(), key + " needs an object of directives, such as {\"$data\": \"x\"}");
         }
         SourceNode node = root.descendant(key.replaceAll("/+(?=/)|(?<=.)/$", ""), extra.where());
         for (Map.Entry<String, SourceNode> directive : extra.children().entrySet()) {

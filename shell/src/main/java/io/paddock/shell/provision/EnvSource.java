@@ -15,6 +15,7 @@ final class EnvSource {
     private static final Pattern PLAIN = Pattern.compile("(.*?)(?:[ \\t]#.*)?(?=\\n|\\z)", Pattern.UNIX_LINES);
     private static final Pattern END = Pattern.compile("[ \\t]*(?:#.*)?(?=\\n|\\z)", Pattern.UNIX_LINES);
     private static final Pattern REFERENCE = Pattern.compile("\\$\\$\\{|\\$\\{(\\w+)([}:])");
+    private static final Pattern WITHOUT_BRACES = Pattern.compile("\\$([A-Za-z_]\\w*)");
 
     /** Stands for an escaped dollar sign until the references are replaced. No text file contains it. */
     private static final String DOLLAR = "\0";
@@ -28,7 +29,7 @@ final class EnvSource {
 
     private EnvSource(String file, String text, boolean isSubstituting) {
         this.file = file;
-        this.text = text.replace("\r\n", "\n");
+        this.text = text.replace("\r\n", "\n").replace('\r', '\n');
         this.isSubstituting = isSubstituting;
         this.root = SourceNode.parent(file);
     }
@@ -94,6 +95,7 @@ final class EnvSource {
         if (!isSubstituting) {
             return value.replace(DOLLAR, "$");
         }
+        refuseWithoutBraces(value, where);
         String replaced = REFERENCE.matcher(value).replaceAll(reference -> {
             SourceNode earlier =
                     reference.group(1) == null ? null : root.children().get(reference.group(1));
@@ -104,6 +106,20 @@ final class EnvSource {
             return Matcher.quoteReplacement(earlier == null ? reference.group() : earlier.text());
         });
         return replaced.replace(DOLLAR + "{", "$${").replace(DOLLAR, "$");
+    }
+
+    /** Bash and Compose replace such a name, and other readers keep it. */
+    private void refuseWithoutBraces(String value, String where) {
+        Matcher reference = WITHOUT_BRACES.matcher(value);
+        while (reference.find()) {
+            String name = reference.group(1);
+            if (root.children().containsKey(name)) {
+                throw SourceNode.failure(
+                        where,
+                        "an earlier line sets " + name + "; write ${" + name + "} for its value, or '$" + name
+                                + "' with the whole value in single quotes to keep the text");
+            }
+        }
     }
 
     private Matcher take(Pattern pattern, String otherwise) {

@@ -12,11 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How the lists of a source become data, as its directive {@code $lists} states.
+ * How the lists of a source are stored, as its directive {@code $lists} states.
  *
- * @param separator the string between the elements; empty for JSON
+ * @param form what a list becomes
+ * @param separator the string between joined elements; empty for the other forms
  */
-record ListFormat(String separator) {
+record ListFormat(Form form, String separator) {
+    static final ListFormat CHILDREN = new ListFormat(Form.CHILDREN, "");
+
+    private static final Pattern ELEMENT = Pattern.compile("\\[\\d+]");
+
     private static final Pattern JSON_LITERAL =
             Pattern.compile("true|false|-?(?:0|[1-9]\\d*)(?:\\.\\d+)?(?:[eE][-+]?\\d+)?");
 
@@ -25,33 +30,55 @@ record ListFormat(String separator) {
             Pattern.compile("(?:\\+|(-))?(?=\\.?\\d)(0|[1-9]\\d*)?(\\.\\d*)?([eE][-+]?\\d+)?");
     private static final Pattern HEXADECIMAL = Pattern.compile("0x\\p{XDigit}+");
 
+    /** What a list becomes. */
+    enum Form {
+        CHILDREN,
+        JSON,
+        JOINED
+    }
+
+    /**
+     * Returns the name of the child for an element. Without the brackets, Spring would take the number for a part of the
+     * key in a map of lists.
+     */
+    static String element(int index) {
+        return "[" + index + "]";
+    }
+
+    static boolean isElement(String name) {
+        return ELEMENT.matcher(name).matches();
+    }
+
     /** Reads the value of the directive. */
     static ListFormat of(SourceNode directive) {
         if (directive.text().equals("json")) {
-            return new ListFormat("");
+            return new ListFormat(Form.JSON, "");
+        }
+        if (directive.text().equals("children")) {
+            return CHILDREN;
         }
         SourceNode separator = directive.children().get("join");
         if (separator == null
                 || separator.text().isEmpty()
                 || directive.children().size() > 1) {
-            throw SourceNode.failure(directive.where(), "$lists must be json, or a separator such as {join: \",\"}");
+            throw SourceNode.failure(directive.where(), "$lists must be json, children, or a separator such as {join: \",\"}");
         }
-        return new ListFormat(separator.text());
+        return new ListFormat(Form.JOINED, separator.text());
     }
 
     /**
-     * Returns the data for a list.
+     * Returns the data for a list that is stored in one znode.
      *
      * @param strings returns the text of an element, with its variables replaced
      */
-    String text(SourceNode list, Function<SourceNode, String> strings) {
-        if (separator.isEmpty()) {
-            return json(list, strings);
+    String text(SourceNode list, Function<SourceNode, String> strings, boolean isLiteral) {
+        if (form == Form.JSON) {
+            return json(list, strings, isLiteral);
         }
         StringJoiner joined = new StringJoiner(separator);
         for (SourceNode element : list.list()) {
             if (element.kind() != SourceNode.Kind.TEXT) {
-                throw SourceNode.failure(element.where(), "only strings can be joined; use $lists: json");
+                throw SourceNode.failure(element.where(), "only strings can be joined; use $lists: children or json");
             }
             String text = strings.apply(element);
             if (text.contains(separator)) {
@@ -63,7 +90,7 @@ record ListFormat(String separator) {
         return joined.toString();
     }
 
-    private static String json(SourceNode node, Function<SourceNode, String> strings) {
+    private static String json(SourceNode node, Function<SourceNode, String> strings, boolean isLiteral) {
         return switch (node.kind()) {
             case NOTHING -> "null";
             case TEXT, BYTES ->
@@ -71,15 +98,15 @@ record ListFormat(String separator) {
             case LIST -> {
                 StringJoiner elements = new StringJoiner(",", "[", "]");
                 for (SourceNode element : node.list()) {
-                    elements.add(json(element, strings));
+                    elements.add(json(element, strings, isLiteral));
                 }
                 yield elements.toString();
             }
             case CHILDREN -> {
                 StringJoiner fields = new StringJoiner(",", "{", "}");
                 for (Map.Entry<String, SourceNode> field : node.children().entrySet()) {
-                    fields.add(Json.string(name(field.getKey(), field.getValue())) + ":"
-                            + json(field.getValue(), strings));
+                    fields.add(Json.string(name(field.getKey(), field.getValue(), isLiteral)) + ":"
+                            + json(field.getValue(), strings, isLiteral));
                 }
                 yield fields.toString();
             }
@@ -112,11 +139,11 @@ record ListFormat(String separator) {
                 + Objects.toString(number.group(4), ""));
     }
 
-    private static String name(String key, SourceNode value) {
-        if (key.startsWith("$") && !key.startsWith("$$")) {
+    private static String name(String key, SourceNode value, boolean isLiteral) {
+        if (Directives.isOne(key, isLiteral)) {
             throw SourceNode.failure(
                     value.where(), "a list has no directives; write a name that begins with a dollar sign as $" + key);
         }
-        return key.startsWith("$$") ? key.substring(1) : key;
+        return Directives.name(key);
     }
 }

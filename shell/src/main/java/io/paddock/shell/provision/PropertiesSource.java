@@ -5,61 +5,63 @@ import io.paddock.shell.file.PropertiesFile.Property;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Reads Java properties. A key is a path, {@code db/host}; with or without a slash before it; dots are part of a name. A directive follows a dollar sign,
  * {@code db/host$acl}; a dollar sign in a name is doubled. The root's own data has the key {@code /}.
  */
 final class PropertiesSource {
+    private static final Pattern SECTION = Pattern.compile("\\[[^]=]+]\\s*([;#].*)?");
+    private static final Pattern EXPORT = Pattern.compile("export\\s+\\w+=");
+
     private PropertiesSource() {}
 
     /**
      * Parses a text.
      *
      * @param file the name of the file, for messages
-     * @param warnings gets a sentence for each line that is valid but probably a mistake
+     * @param isLiteral whether a dollar sign may be a part of a name, see {@link Directives#isOne}
      */
-    static SourceNode parse(String file, String text, Consumer<String> warnings) {
+    static SourceNode parse(String file, String text, boolean isLiteral) {
         SourceNode root = SourceNode.parent(file);
         Map<String, Property> seen = new HashMap<>();
         for (Property property : PropertiesFile.parse(file, text)) {
-            warnOfSection(property, warnings);
-            warnOfShellSyntax(file, property, warnings);
+            refuseOtherFormat(property);
             Property first = seen.putIfAbsent(property.key(), property);
             if (first != null) {
                 throw SourceNode.failure(
                         property.where(), "'" + property.key() + "' appears twice; the first is at " + first.where());
             }
-            add(root, property);
+            add(root, property, isLiteral);
         }
         return root;
     }
 
-    private static void warnOfShellSyntax(String file, Property property, Consumer<String> warnings) {
-        boolean isExport = property.key().equals("export") && property.value().matches("(?s)\\w+=.*");
-        boolean isQuoted = EnvSource.isNameOfOne(file) && property.value().matches("(?s)[\"'].*");
-        if (isExport || isQuoted) {
-            warnings.accept(property.where() + ": properties keep quotes, and take 'export' for a name;"
-                    + " read a .env file with --format env");
+    private static void refuseOtherFormat(Property property) {
+        if (SECTION.matcher(property.line()).matches()) {
+            throw SourceNode.failure(
+                    property.where(),
+                    "this is an INI section, and properties have none; write each key as section/key,"
+                            + " or add = if it is the name of a znode");
+        }
+        if (EXPORT.matcher(property.line()).lookingAt()) {
+            throw SourceNode.failure(
+                    property.where(), "properties take 'export' for a name; read a .env file with --format env");
         }
     }
 
-    /** A blank ends a key, so the rest of {@code [my db]} is its value. */
-    private static void warnOfSection(Property property, Consumer<String> warnings) {
-        if (property.key().startsWith("[") && (property.key() + property.value()).matches("\\[[^]]+]\\s*([;#].*)?")) {
-            warnings.accept(property.where() + ": this looks like an INI section, but becomes the znode '"
-                    + property.key() + "'. Properties have no sections: write each key as section/key.");
-        }
-    }
-
-    private static void add(SourceNode root, Property property) {
+    private static void add(SourceNode root, Property property, boolean isLiteral) {
         String key = property.key();
-        int dollar = directiveAt(key);
+        int dollar = directiveAt(key, isLiteral);
         String typed = dollar < 0 ? key : key.substring(0, dollar);
         String path = typed.startsWith("/") ? typed.substring(1) : typed;
         SourceNode node = path.isEmpty() ? root : descendant(root, path, property.where());
         String directive = dollar < 0 ? "$data" : key.substring(dollar);
         if (directive.equals("$null")) {
+            if (!property.value().isBlank() && !property.value().equals("true")) {
+                throw SourceNode.failure(property.where(), "$null takes no value");
+            }
             node.add("$data", SourceNode.nothing(property.where()));
         } else {
             node.add(directive, SourceNode.text(property.value(), property.where()));
@@ -86,14 +88,15 @@ final class PropertiesSource {
         return parent.children().computeIfAbsent(key, absent -> SourceNode.parent(where));
     }
 
-    private static int directiveAt(String key) {
+    private static int directiveAt(String key, boolean isLiteral) {
         for (int at = 0; at < key.length(); at++) {
             if (key.charAt(at) == '$') {
                 boolean isDoubled = at + 1 < key.length() && key.charAt(at + 1) == '$';
-                if (!isDoubled) {
+                if (isDoubled) {
+                    at++;
+                } else if (Directives.isOne(key.substring(at), isLiteral)) {
                     return at;
                 }
-                at++;
             }
         }
         return -1;

@@ -125,8 +125,8 @@ public final class SourceReader {
     private DesiredTree layer(DesiredTree below, String source, Selection selection, List<Path> openedBy) {
         Path file = Path.of(source);
         if (source.equals("-")) {
-            return layerOfText(
-                    below, file, InputFiles.decode("standard input", standardInput.get()), selection, openedBy);
+            String text = decode("standard input", standardInput.get(), selection);
+            return layerOfText(below, file, text, selection, openedBy);
         }
         Path real = isStream(source) ? file : realPath(file);
         List<Path> opened = new ArrayList<>(openedBy);
@@ -150,7 +150,13 @@ public final class SourceReader {
                     file
                             + " is a backup: restore it with 'snapshot restore', or turn it into a source with 'export --from'");
         }
-        return layerOfText(below, file, InputFiles.read(file), selection, opened);
+        return layerOfText(below, file, decode(source, InputFiles.readBytes(file), selection), selection, opened);
+    }
+
+    /** Properties that are not UTF-8 are in the format's own encoding, ISO 8859-1. */
+    private static String decode(String name, byte[] bytes, Selection selection) {
+        boolean isProperties = selection.format().or(() -> formatOf(name)).equals(Optional.of(SourceFormat.PROPERTIES));
+        return isProperties ? InputFiles.decodeProperties(name, bytes) : InputFiles.decode(name, bytes);
     }
 
     private DesiredTree layerOfText(DesiredTree below, Path file, String text, Selection selection, List<Path> opened) {
@@ -164,10 +170,11 @@ public final class SourceReader {
             throw ShellFailure.usage(name + ": only YAML has documents; leave out --document");
         }
         Export.refuseIncomplete(name, text);
+        boolean isLiteral = substitution == Substitution.NOWHERE;
         List<SourceNode> documents = switch (format) {
             case YAML -> YamlSource.parse(name, refusingBlank(name, text), selection.documents());
             case JSON, ZK_SHELL -> List.of(JsonSource.parse(name, text));
-            case PROPERTIES -> List.of(ofLines(name, text, () -> PropertiesSource.parse(name, text, warnings)));
+            case PROPERTIES -> List.of(ofLines(name, text, () -> PropertiesSource.parse(name, text, isLiteral)));
             case ENV -> List.of(ofLines(name, text, () -> EnvSource.parse(name, text, substitution)));
             case ZKUI -> List.of(ofLines(name, text, () -> ZkuiSource.parse(name, text)));
         };
@@ -177,12 +184,14 @@ public final class SourceReader {
         for (SourceNode root : documents) {
             SourceNode base = root.children().get("$base");
             if (base != null) {
+                if (base.text().isBlank()) {
+                    throw SourceNode.failure(base.where(), "$base must be the name of one file or directory");
+                }
                 tree = layer(tree, place.resolveSibling(base.text()).toString(), Selection.USUAL, opened);
             }
             boolean isOfZkShell = format == SourceFormat.ZK_SHELL || ZkShellSource.isOne(root);
-            boolean isSubstituting =
-                    substitution != Substitution.NOWHERE && format != SourceFormat.ZKUI && !isOfZkShell;
-            if (substitution == Substitution.NOWHERE && root.children().containsKey("$exact") && text.contains("$${")) {
+            boolean isSubstituting = !isLiteral && format != SourceFormat.ZKUI && !isOfZkShell;
+            if (isLiteral && root.children().containsKey("$exact") && text.contains("$${")) {
                 throw ShellFailure.usage(name + " is an export, in which $${ stands for ${; leave out --literal");
             }
             SourceNode converted = isOfZkShell ? nothingIfEmpty(ZkShellSource.convert(root)) : root;
@@ -194,7 +203,7 @@ public final class SourceReader {
                     file,
                     converted,
                     new DesiredTree.Reading(
-                            environment, isSubstituting, place.toAbsolutePath().getParent()));
+                            environment, isSubstituting, isLiteral, place.toAbsolutePath().getParent()));
         }
         return tree;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
@@ -12,6 +13,7 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeId;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
@@ -26,6 +28,17 @@ import org.yaml.snakeyaml.resolver.Resolver;
 final class YamlSource {
     private static final int CODE_POINTS_MAX = 200_000_000;
     private static final int NODES_MAX = 1_000_000;
+
+    /** The tags that mean what the node says without them, and the two that this class converts. */
+    private static final Map<NodeId, Set<Tag>> TAGS = Map.of(
+            NodeId.scalar,
+            Set.of(Tag.STR, Tag.INT, Tag.FLOAT, Tag.BOOL, Tag.TIMESTAMP, Tag.MERGE, Tag.NULL, Tag.BINARY),
+            NodeId.sequence,
+            Set.of(Tag.SEQ),
+            NodeId.mapping,
+            Set.of(Tag.MAP));
+
+    private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
     private final String file;
     private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -104,6 +117,7 @@ final class YamlSource {
             throw SourceNode.failure(where, "this alias refers to a value that contains it");
         }
         try {
+            refuseLostMeaning(node, where);
             if (node instanceof ScalarNode scalar) {
                 YamlMistake.refuseSlips(file, scalar);
                 return scalar(scalar, where);
@@ -116,6 +130,32 @@ final class YamlSource {
             return mapping((MappingNode) node, where);
         } finally {
             open.remove(node);
+        }
+    }
+
+    /** Fails for a tag or an anchor whose text would be dropped. It may be a password that lacks its quotes. */
+    private static void refuseLostMeaning(Node node, String where) {
+        Tag tag = node.getTag();
+        boolean isKnown = TAGS.getOrDefault(node.getNodeId(), Set.of()).contains(tag);
+        boolean isEmpty = node instanceof ScalarNode scalar
+                && scalar.isPlain()
+                && scalar.getValue().isEmpty();
+        if (isEmpty && !isKnown) {
+            throw SourceNode.failure(
+                    where, "this is an unknown YAML tag without a value; put a text that begins with ! in quotes");
+        }
+        if (isEmpty && node.getAnchor() != null) {
+            throw SourceNode.failure(
+                    where, "this is a YAML anchor without a value; put a text that begins with & in quotes, or add null");
+        }
+        if (!isKnown) {
+            throw SourceNode.failure(
+                    where,
+                    "the YAML tag " + tag.getValue().replace(Tag.PREFIX, "!!") + " has no meaning here; use $secret for"
+                            + " a secret and $base for another file, or put a text that begins with ! in quotes");
+        }
+        if (node instanceof ScalarNode scalar && tag.equals(Tag.NULL) && !NULLS.contains(scalar.getValue())) {
+            throw SourceNode.failure(where, "the YAML tag !!null would drop this value; remove one of them");
         }
     }
 
@@ -141,9 +181,10 @@ final class YamlSource {
         List<SourceNode> merged = new ArrayList<>();
         for (NodeTuple entry : mapping.getValue()) {
             String whereKey = where(file, entry.getKeyNode().getStartMark());
-            if (!(entry.getKeyNode() instanceof ScalarNode key)) {
+            if (!(entry.getKeyNode() instanceof ScalarNode key) || key.getTag().equals(Tag.BINARY)) {
                 throw SourceNode.failure(whereKey, "a name must be a string");
             }
+            refuseLostMeaning(key, whereKey);
             YamlMistake.refuseSlips(file, key);
             SourceNode value = convert(entry.getValueNode());
             if (key.getTag().equals(Tag.MERGE)) {
@@ -153,6 +194,9 @@ final class YamlSource {
             }
         }
         for (SourceNode one : merged) {
+            if (one.kind() != SourceNode.Kind.CHILDREN) {
+                throw SourceNode.failure(one.where(), "<< merges only mappings; write a znode of that name as \"<<\"");
+            }
             one.children().forEach((name, child) -> parent.children().putIfAbsent(name, child));
         }
         return parent;

@@ -11,7 +11,9 @@ final class ZkuiSource {
 
     private ZkuiSource() {}
 
-    static SourceNode parse(String file, String text) {
+    static SourceNode parse(String file, String saved) {
+        // A file without any line feed has the line ends of an old Mac.
+        String text = saved.indexOf('\n') < 0 ? saved.replace('\r', '\n') : saved;
         if (text.startsWith(HEADER) && !text.endsWith("\n")) {
             throw SourceNode.failure(file, "the export is incomplete: its last line has no line end");
         }

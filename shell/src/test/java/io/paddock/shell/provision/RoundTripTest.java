@@ -47,7 +47,7 @@ public class RoundTripTest {
         SourceNode parsed = switch (format) {
             case YAML -> YamlSource.parse("t.yaml", text);
             case JSON -> JsonSource.parse("t.json", text);
-            case PROPERTIES -> PropertiesSource.parse("t.properties", text, warning -> {});
+            case PROPERTIES -> PropertiesSource.parse("t.properties", text, false);
         };
 
         assertSame(tree, DesiredTree.over(DesiredTree.empty(), parsed, reading(true)), text);
