@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import io.paddock.json.JsonErrors;
+import io.paddock.shell.file.FalseBlanks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -41,10 +43,17 @@ final class JsonSource {
         try (JsonParser parser = factory.createParser(text)) {
             return new JsonSource(file, parser).document();
         } catch (JsonProcessingException e) {
-            throw SourceNode.failure(where(file, e.getLocation()), "not JSON: " + JsonMistake.explain(text, e));
+            throw SourceNode.failure(where(file, e.getLocation()), "not JSON: " + reason(text, e));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A position alone does not explain a character that looks like a blank. */
+    private static String reason(String text, JsonProcessingException e) {
+        int at = e.getLocation() == null ? -1 : (int) e.getLocation().getCharOffset();
+        boolean isFalseBlank = at >= 0 && at < text.length() && FalseBlanks.contains(text.charAt(at));
+        return isFalseBlank ? "found " + FalseBlanks.advice(text.charAt(at)) : JsonErrors.reason(e);
     }
 
     private SourceNode document() throws IOException {

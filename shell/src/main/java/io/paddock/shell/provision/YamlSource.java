@@ -6,6 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.Mark;
@@ -40,6 +41,12 @@ final class YamlSource {
 
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
+    /** The parts of the parser's reasons that quote the text, which may be secret. A tab is named. */
+    private static final Pattern QUOTATION = Pattern.compile(
+            "(?<=undefined alias|tag handle|escape character) .*|,? but found.*"
+                    + "|'(?!\\\\t).*' (?=that cannot)|\\. \\(Do not use (?!\\\\t).*",
+            Pattern.DOTALL);
+
     private final String file;
     private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -68,8 +75,7 @@ final class YamlSource {
         options.setCodePointLimit(CODE_POINTS_MAX);
         options.setMaxAliasesForCollections(NODES_MAX);
         options.setNestingDepthLimit(SourceNode.LEVELS_MAX);
-        YamlMistake mistake = new YamlMistake(file, text);
-        mistake.refuseUnprintable();
+        YamlSlips.refuseUnprintable(file, text);
         YamlCharacters characters = new YamlCharacters(text);
         try {
             Composer composer = new Composer(new ParserImpl(characters, options), new Resolver(), options);
@@ -79,7 +85,10 @@ final class YamlSource {
             }
             return new YamlSource(file, text.length()).select(documents, numbers);
         } catch (MarkedYAMLException e) {
-            throw mistake.explain(e);
+            String context = e.getContext() == null ? "" : e.getContext() + ", ";
+            throw SourceNode.failure(
+                    where(file, e.getProblemMark()),
+                    "not YAML: " + context + QUOTATION.matcher(e.getProblem()).replaceAll(""));
         } catch (YAMLException e) {
             // If a limit is exceeded, SnakeYAML's message has no position.
             String where = where(file, characters.getMark());
@@ -119,7 +128,7 @@ final class YamlSource {
         try {
             refuseLostMeaning(node, where);
             if (node instanceof ScalarNode scalar) {
-                YamlMistake.refuseSlips(file, scalar);
+                YamlSlips.refuseSlips(file, scalar);
                 return scalar(scalar, where);
             }
             if (node instanceof SequenceNode sequence) {
@@ -185,7 +194,7 @@ final class YamlSource {
                 throw SourceNode.failure(whereKey, "a name must be a string");
             }
             refuseLostMeaning(key, whereKey);
-            YamlMistake.refuseSlips(file, key);
+            YamlSlips.refuseSlips(file, key);
             SourceNode value = convert(entry.getValueNode());
             if (key.getTag().equals(Tag.MERGE)) {
                 merged.addAll(value.kind() == SourceNode.Kind.LIST ? value.list() : List.of(value));

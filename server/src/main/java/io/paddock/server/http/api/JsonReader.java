@@ -3,9 +3,11 @@ package io.paddock.server.http.api;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import io.paddock.json.JsonErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -39,11 +41,11 @@ final class JsonReader {
         try (JsonParser parser = FACTORY.createParser(text.toCharArray())) {
             return document(parser, text);
         } catch (IOException e) {
-            throw new UncheckedIOException("opening or closing an array cannot fail", e);
+            throw new UncheckedIOException("reading an array cannot fail", e);
         }
     }
 
-    private static Map<?, ?> document(JsonParser parser, String text) throws Failure {
+    private static Map<?, ?> document(JsonParser parser, String text) throws IOException, Failure {
         try {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw malformed(parser, text.isBlank() ? "it is empty" : "it must begin with {");
@@ -53,9 +55,8 @@ final class JsonReader {
                 throw malformed(parser, "more text follows the object");
             }
             return fields;
-        } catch (IOException notJson) {
-            // Jackson's message quotes the body and names its own settings.
-            throw malformed(parser, JsonMistakes.causeIn(text));
+        } catch (JsonProcessingException notJson) {
+            throw malformed(parser, JsonErrors.reason(notJson));
         }
     }
 

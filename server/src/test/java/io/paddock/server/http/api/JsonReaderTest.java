@@ -41,19 +41,19 @@ class JsonReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"steps": [{"check": "/"},]}    | no trailing comma before ]
-            {"a": ",}", }                   | no trailing comma before }
-            {/* first */ "a": 1}            | no comments
+            {"steps": [{"check": "/"},]}    | expected a valid value
+            {"a": ",}", }                   | double-quote to start field name
+            {/* first */ "a": 1}            | comment
             {"a": 1} // done                | more text follows
             {"version": 0.0}                | the field version must be a whole number
             {"ttl": 99999999999999999999}   | the field ttl has too many digits
-            {'a': 1}                        | double quotes
-            {a: 1}                          | double quotes
-            {"a": 1 "b": 2}                 | a comma or colon is missing
+            {'a': 1}                        | double-quote
+            {a: 1}                          | double-quote
+            {"a": 1 "b": 2}                 | was expecting comma
             {"a": 1, "a": 2}                | the field a appears twice
-            {"a": "C:\\dir"}                | unknown escape
-            {"a": "b                        | no closing quote
-            {"a": [1                        | ends before all brackets are closed
+            {"a": "C:\\dir"}                | Unrecognized character escape
+            {"a": "b                        | was expecting closing quote
+            {"a": [1                        | expected close marker
             [1]                             | must begin with {
             """)
     void theRefusalOfABodyNamesTheCause(String body, String cause) {

@@ -35,7 +35,7 @@ final class ErrorWordingTest {
     /** These choose only the words of an explanation, or of its hint. */
     private static final Set<String> EXPLANATIONS = Set.of(
             "ErrorHints",
-            "JsonMistake",
+            "JsonErrors",
             "RocksStateStore",
             "ServerDiagnosis",
             "SnapshotConversion",

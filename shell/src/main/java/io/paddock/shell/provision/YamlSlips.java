@@ -1,20 +1,17 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.file.FalseBlanks;
-import io.paddock.shell.outcome.ShellFailure;
-import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.error.Mark;
-import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.reader.StreamReader;
 
-/** Explains errors in YAML, in particular characters that look like a blank. */
-final class YamlMistake {
+/** Rejects characters that the YAML parser would accept, although the author cannot have meant them. */
+final class YamlSlips {
     /** The indentation and a key with its colon, each of which may be missing, and the next character. */
     private static final Pattern BEFORE_VALUE =
             Pattern.compile("^[ -]*+(?:[^\\s\\p{Z}\u200b\u2060\ufeff:'\"#]++:)?(.)", Pattern.DOTALL);
@@ -23,16 +20,10 @@ final class YamlMistake {
     private static final Pattern TYPOGRAPHIC = Pattern.compile(
             "[\u201c\u201e\u201d][^\u201c\u201d]*[\u201c\u201d]?|[\u2018\u201a][^\u2018\u2019]*[\u2018\u2019]?");
 
-    private final String file;
-    private final String text;
-
-    YamlMistake(String file, String text) {
-        this.file = file;
-        this.text = text;
-    }
+    private YamlSlips() {}
 
     /** Fails if the text contains a character that YAML does not allow. */
-    void refuseUnprintable() {
+    static void refuseUnprintable(String file, String text) {
         int line = 1;
         int lineStart = 0;
         int at = 0;
@@ -49,23 +40,6 @@ final class YamlMistake {
             }
             at += Character.charCount(c);
         }
-    }
-
-    /** Returns the parser's error, or a false blank near that position if it explains the error. */
-    ShellFailure explain(MarkedYAMLException e) {
-        Mark mark = e.getProblemMark();
-        if (mark != null) {
-            List<String> lines = text.lines().limit(mark.getLine() + 1L).toList();
-            // If a value continues on the next line, the parser reports the error there.
-            for (int line = lines.size() - 1; line >= Math.max(0, lines.size() - 2); line--) {
-                refuseFalseBlank(lines.get(line), line);
-            }
-        }
-        if (text.startsWith("```")) {
-            return SourceNode.failure(file + ":1:1", "not YAML: found a Markdown code fence; remove its lines");
-        }
-        String context = e.getContext() == null ? "" : e.getContext() + ", ";
-        return SourceNode.failure(YamlSource.where(file, mark), "not YAML: " + context + e.getProblem());
     }
 
     /**
@@ -94,14 +68,6 @@ final class YamlMistake {
                 throw SourceNode.failure(where, "the colon is followed by " + FalseBlanks.advice(c));
             });
         }
-    }
-
-    private void refuseFalseBlank(String line, int number) {
-        falseBlankBeforeValue(line).ifPresent(c -> {
-            throw SourceNode.failure(
-                    file + ":" + (number + 1) + ":" + (line.indexOf(c) + 1),
-                    "not YAML: found " + FalseBlanks.advice(c));
-        });
     }
 
     private static OptionalInt falseBlankBeforeValue(String line) {
