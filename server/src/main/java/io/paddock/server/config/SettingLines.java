@@ -4,6 +4,7 @@ import io.paddock.textfile.InvalidTextException;
 import io.paddock.textfile.PropertyLines;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,7 +31,9 @@ final class SettingLines {
                 PropertyLines.of(text, c -> SettingValues.isBlank(c) || Character.getType(c) == Character.FORMAT)) {
             PropertyLines.Line line = new PropertyLines.Line(written.number(), withUsualBlanks(written.text()));
             try {
-                lines.add(new Line(line.number(), SettingValues.strip(line.key()), SettingValues.strip(line.value())));
+                Map.Entry<String, String> entry = line.entry();
+                lines.add(new Line(
+                        line.number(), SettingValues.strip(entry.getKey()), SettingValues.strip(entry.getValue())));
             } catch (InvalidTextException e) {
                 throw new ConfigException(file + ":" + line.number() + ": malformed \\uXXXX escape", e);
             }

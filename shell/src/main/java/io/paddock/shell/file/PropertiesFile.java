@@ -5,6 +5,7 @@ import io.paddock.textfile.InvalidTextException;
 import io.paddock.textfile.PropertyLines;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Reads a Java properties file. Refuses keys and values that begin or end with a character that only looks like a blank. */
 public final class PropertiesFile {
@@ -31,10 +32,16 @@ public final class PropertiesFile {
 
     private static Property property(String file, PropertyLines.Line line) {
         String where = file + ":" + line.number();
-        refuseFalseBlank(where, "the key", line.escapedKey());
-        refuseFalseBlank(where, "the value", line.escapedValue());
         try {
-            return new Property(line.key(), line.value(), where, line.text());
+            if (line.text().chars().anyMatch(FalseBlanks::contains)) {
+                // A blank that is written as its code is meant. Without the letter u, no code is converted.
+                Map.Entry<String, String> written =
+                        new PropertyLines.Line(line.number(), line.text().replace('u', '_')).entry();
+                refuseFalseBlank(where, "the key", written.getKey());
+                refuseFalseBlank(where, "the value", written.getValue());
+            }
+            Map.Entry<String, String> entry = line.entry();
+            return new Property(entry.getKey(), entry.getValue(), where, line.text());
         } catch (InvalidTextException e) {
             throw ShellFailure.usage(file + ":" + e.getMessage());
         }

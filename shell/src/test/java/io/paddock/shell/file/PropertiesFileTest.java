@@ -64,7 +64,7 @@ class PropertiesFileTest {
     void aWindowsPathThatLooksLikeAnEscapeIsExplained() {
         assertThatThrownBy(() -> PropertiesFile.parse("f", "a=1\nstore=C:\\users\\x"))
                 .isInstanceOf(ShellFailure.class)
-                .hasMessage("f:2: \\u needs four hexadecimal digits, not 'sers'; a backslash itself is written \\\\");
+                .hasMessage("f:2: \\u needs four hexadecimal digits; a backslash itself is written \\\\");
     }
 
     @Test
