@@ -54,6 +54,12 @@
       <version>2.5</version>
     </dependency>
     <dependency>
+      <!-- The changed lines of a long value in a plan. -->
+      <groupId>io.github.java-diff-utils</groupId>
+      <artifactId>java-diff-utils</artifactId>
+      <version>4.16</version>
+    </dependency>
+    <dependency>
       <!-- JSON sources: the streaming reader alone, which tells line and column of an error. -->
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>

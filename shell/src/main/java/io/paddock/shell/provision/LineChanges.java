@@ -1,10 +1,15 @@
 package io.paddock.shell.provision;
 
+import com.github.difflib.algorithm.Change;
+import com.github.difflib.algorithm.DiffAlgorithmListener;
+import com.github.difflib.algorithm.myers.MyersDiff;
+import io.paddock.json.JsonLayout;
 import io.paddock.shell.output.TerminalText;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 
 /** Compares two long values by lines, in bounded time, and shows the changes with the lines around them. */
 final class LineChanges {
@@ -16,7 +21,6 @@ final class LineChanges {
     private static final long EFFORT_MAX = 3_000_000;
     private static final int SHOWN_LINES_MAX = 2_000;
     private static final int CONTEXT_CHARS = 60;
-    private static final String BLANKS = " ".repeat(40);
 
     /** Indentation multiplies the size of JSON with short or deeply nested values. */
     private static final int INDENTED_CHARS_MAX = 3_000_000;
@@ -71,109 +75,44 @@ final class LineChanges {
         return at < line.length() && Character.isLowSurrogate(line.charAt(at)) ? at - 1 : at;
     }
 
-    /** Puts each element of an object or an array on its own line, and changes nothing else. */
+    /** Puts each element of an object or an array on its own line. Returns any other text as it is. */
     private static String indented(String text) {
-        if (!(text.startsWith("{") && text.endsWith("}")) && !(text.startsWith("[") && text.endsWith("]"))) {
-            return text;
-        }
-        StringBuilder result = new StringBuilder();
-        boolean isInString = false;
-        boolean isEscaped = false;
-        boolean isAtBreak = false;
-        int depth = 0;
-        for (int at = 0; at < text.length(); at++) {
-            if (result.length() > INDENTED_CHARS_MAX) {
-                return text;
-            }
-            char c = text.charAt(at);
-            if (isAtBreak && c == ' ') {
-                continue;
-            }
-            boolean isClosing = !isInString && (c == '}' || c == ']');
-            depth = isClosing ? Math.max(0, depth - 1) : depth;
-            if (isAtBreak || isClosing) {
-                result.append('\n').append(BLANKS, 0, Math.min(2 * depth, BLANKS.length()));
-            }
-            result.append(c);
-            isAtBreak = !isInString && (c == '{' || c == '[' || c == ',');
-            depth += isAtBreak && c != ',' ? 1 : 0;
-            isInString ^= c == '"' && !isEscaped;
-            isEscaped = isInString && c == '\\' && !isEscaped;
-        }
-        return result.toString();
+        boolean isStructure = text.startsWith("{") || text.startsWith("[");
+        return isStructure
+                ? JsonLayout.INDENTED.reformat(text, INDENTED_CHARS_MAX).orElse(text)
+                : text;
     }
 
     private List<String> lines() {
         int shorter = Math.min(before.size(), after.size());
         int begin = 0;
-        while (begin < shorter && isSame(begin, begin)) {
+        while (begin < shorter && before.get(begin).equals(after.get(begin))) {
             begin++;
         }
         int end = 0;
-        while (begin + end < shorter && isSame(before.size() - 1 - end, after.size() - 1 - end)) {
+        while (begin + end < shorter && before.get(before.size() - 1 - end).equals(after.get(after.size() - 1 - end))) {
             end++;
         }
-        if (!search(begin, before.size() - end - begin, after.size() - end - begin)) {
+        try {
+            List<Change> changes = new MyersDiff<String>(this::isSame)
+                    .computeDiff(
+                            before.subList(begin, before.size() - end),
+                            after.subList(begin, after.size() - end),
+                            new Limit());
+            for (Change change : changes) {
+                removed.set(begin + change.startOriginal, begin + change.endOriginal);
+                added.set(begin + change.startRevised, begin + change.endRevised);
+            }
+        } catch (CancellationException tooLong) {
             removed.set(begin, before.size() - end);
             added.set(begin, after.size() - end);
         }
         return shown();
     }
 
-    private boolean isSame(int x, int y) {
-        int length = before.length(x);
-        if (length != after.length(y)) {
-            return false;
-        }
-        effort += 1 + length / CHARS_OF_AN_EFFORT;
-        return before.text.regionMatches(before.starts[x], after.text, after.starts[y], length);
-    }
-
-    /**
-     * Marks a shortest edit with Myers' algorithm. Returns false if that exceeds a limit. After d edits, of which i are
-     * removals, the row d has at i how many old lines can be passed.
-     */
-    private boolean search(int offset, int oldCount, int newCount) {
-        List<int[]> rows = new ArrayList<>();
-        for (int edits = 0; edits <= EDITS_MAX && effort < EFFORT_MAX; edits++) {
-            int[] row = new int[edits + 1];
-            for (int i = 0; i <= edits; i++) {
-                int x = 0;
-                if (edits > 0) {
-                    int[] last = rows.get(edits - 1);
-                    x = isAddition(last, i) ? last[i] : last[i - 1] + 1;
-                }
-                int y = x + edits - 2 * i;
-                while (x < oldCount && y < newCount && isSame(offset + x, offset + y)) {
-                    x++;
-                    y++;
-                }
-                row[i] = x;
-                if (x >= oldCount && y >= newCount) {
-                    mark(rows, i, offset);
-                    return true;
-                }
-            }
-            rows.add(row);
-        }
-        return false;
-    }
-
-    private static boolean isAddition(int[] last, int removals) {
-        return removals == 0 || (removals < last.length && last[removals - 1] < last[removals]);
-    }
-
-    private void mark(List<int[]> rows, int allRemovals, int offset) {
-        int removals = allRemovals;
-        for (int edits = rows.size() - 1; edits >= 0; edits--) {
-            int[] row = rows.get(edits);
-            if (isAddition(row, removals)) {
-                added.set(offset + row[removals] + edits - 2 * removals);
-            } else {
-                removals--;
-                removed.set(offset + row[removals]);
-            }
-        }
+    private boolean isSame(String one, String other) {
+        effort += 1 + (one.length() + other.length()) / CHARS_OF_AN_EFFORT;
+        return one.equals(other);
     }
 
     private List<String> shown() {
@@ -216,7 +155,27 @@ final class LineChanges {
         }
     }
 
-    /** The lines of a string, which are cut out only to be shown. */
+    /** Ends a search that exceeds a limit. */
+    private final class Limit implements DiffAlgorithmListener {
+        @Override
+        public void diffStart() {
+            effort = 0;
+        }
+
+        @Override
+        public void diffStep(int edits, int editsMax) {
+            if (edits > EDITS_MAX || effort > EFFORT_MAX) {
+                throw new CancellationException();
+            }
+        }
+
+        @Override
+        public void diffEnd() {
+            // The search holds nothing that must be released.
+        }
+    }
+
+    /** The lines of a string, which are cut out only when they are needed. */
     private static final class Lines extends AbstractList<String> {
         private final String text;
 
@@ -234,10 +193,6 @@ final class LineChanges {
                 starts[line] = text.indexOf('\n', starts[line - 1]) + 1;
             }
             starts[count] = text.length() + 1;
-        }
-
-        int length(int line) {
-            return starts[line + 1] - starts[line] - 1;
         }
 
         @Override
