@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -13,86 +14,111 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.regex.Pattern;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
- * Reads text as editors and shells save it: in UTF-8, or in UTF-16 as Windows tools write it, with or without a
- * byte-order mark. The methods differ in how they treat invalid UTF-8.
+ * Reads text in UTF-8, or in the UTF-16 that a byte-order mark announces. The methods differ in how they treat invalid
+ * UTF-8. Their errors have the place of the cause, but not the text, which may be secret.
  */
 public final class TextFile {
-    private static final String BYTE_ORDER_MARK = "\ufeff";
+    private static final int MARK_BYTES_MAX = 3;
     private static final String END_IN_DOS = "\u001a";
-    /** Line ends of Unicode, which some editors and web pages use, and those of old Macs. Not all parsers recognise them. */
-    private static final Pattern UNUSUAL_LINE_END = Pattern.compile("[\\u0085\\u2028\\u2029]|\\r(?!\\n)");
-    /** A superset of Latin-1, which ZooKeeper uses. */
-    private static final String WINDOWS = "windows-1252";
+    private static final String REMEDY = "; save the file as UTF-8";
 
     private TextFile() {}
 
     /**
-     * Reads a file of a server's configuration. Treats invalid UTF-8 as Windows-1252, removes all byte-order marks, and
-     * replaces line ends that Java's parsers do not recognise.
+     * The encoding of a text.
+     *
+     * @param length the bytes of its byte-order mark
      */
+    public record Mark(Charset charset, int length) {}
+
+    /** Returns the encoding that the first bytes announce, or UTF-8. */
+    public static Mark markOf(byte[] bytes) {
+        try (BOMInputStream in = BOMInputStream.builder()
+                .setInputStream(new ByteArrayInputStream(bytes))
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get()) {
+            return in.hasBOM()
+                    ? new Mark(Charset.forName(in.getBOMCharsetName()), in.getBOM().length())
+                    : new Mark(StandardCharsets.UTF_8, 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading an array cannot fail", e);
+        }
+    }
+
+    /** Reads a file of a server's configuration with {@link #decodeLeniently}. */
     public static String readLeniently(Path file) throws IOException {
         return decodeLeniently(Files.readAllBytes(file));
     }
 
-    /** Decodes the contents of a file like {@link #readLeniently}. */
-    public static String decodeLeniently(byte[] bytes) {
-        String text = decode(bytes, WINDOWS).replace(BYTE_ORDER_MARK, "");
-        return UNUSUAL_LINE_END.matcher(text).replaceAll("\n");
-    }
-
-    /** Decodes a client's properties file. Treats invalid UTF-8 as ISO 8859-1, as ZooKeeper does. */
-    public static String decodeProperties(byte[] bytes) {
-        return decode(bytes, StandardCharsets.ISO_8859_1.name());
-    }
-
-    private static String decode(byte[] bytes, String unlessUtf8) {
-        TextEncoding encoding = TextEncoding.of(bytes);
-        if (!encoding.charset().equals(StandardCharsets.UTF_8)) {
-            return encoding.charset().decode(encoding.afterMark(bytes)).toString();
-        }
-        try {
-            return encoding.charset()
-                    .newDecoder()
-                    .decode(encoding.afterMark(bytes))
-                    .toString();
-        } catch (CharacterCodingException notUtf8) {
-            return new String(bytes, Charset.forName(unlessUtf8));
-        }
-    }
-
     /**
-     * Decodes a text that must be valid.
-     *
-     * @throws InvalidTextException with the place of the first invalid character, and without the text, which may be secret
+     * Decodes a configuration, in which a comment in Latin-1 must do no harm. Treats invalid UTF-8 as Windows-1252,
+     * removes the byte-order marks of concatenated files, and replaces a carriage return that ends a line alone.
      */
-    public static String decodeStrictly(byte[] bytes) throws InvalidTextException {
-        TextEncoding encoding = TextEncoding.of(bytes);
-        ByteBuffer rest = encoding.afterMark(bytes);
-        try {
-            String text = encoding.charset().newDecoder().decode(rest).toString();
-            return text.endsWith(END_IN_DOS) ? text.substring(0, text.length() - 1) : text;
-        } catch (CharacterCodingException e) {
-            ByteBuffer before = encoding.afterMark(bytes).limit(rest.position());
-            String text = encoding.charset().decode(before).toString();
-            long line = text.chars().filter(c -> c == '\n').count() + 1;
-            int column = text.length() - text.lastIndexOf('\n');
-            throw new InvalidTextException(line + ":" + column + ": this character is not in the encoding "
-                    + encoding.charset() + "; save the file as UTF-8");
+    public static String decodeLeniently(byte[] bytes) throws InvalidTextException {
+        String text = decode(bytes, "windows-1252").replace("\ufeff", "").replaceAll("\r(?!\n)", "\n");
+        for (char separator : "\u0085\u2028\u2029".toCharArray()) {
+            // After a comment, this character would hide a line that an editor shows.
+            if (text.indexOf(separator) >= 0) {
+                throw failureAfter(
+                        text.substring(0, text.indexOf(separator)),
+                        "this line end is one that only some programs know; save the file with LF or CRLF");
+            }
         }
+        return text;
+    }
+
+    /** Decodes properties. Treats invalid UTF-8 as ISO 8859-1, as {@code PropertyResourceBundle} does. */
+    public static String decodeProperties(byte[] bytes) throws InvalidTextException {
+        return withoutEnd(decode(bytes, StandardCharsets.ISO_8859_1.name()));
+    }
+
+    /** Decodes a text that must be valid. */
+    public static String decodeStrictly(byte[] bytes) throws InvalidTextException {
+        return withoutEnd(decode(bytes, ""));
+    }
+
+    /** The argument {@code unlessUtf8} names the encoding of a text that is no UTF-8, or is empty if that is an error. */
+    private static String decode(byte[] bytes, String unlessUtf8) throws InvalidTextException {
+        Mark mark = markOf(bytes);
+        ByteBuffer rest = ByteBuffer.wrap(bytes, mark.length(), bytes.length - mark.length());
+        String text;
+        try {
+            text = mark.charset().newDecoder().decode(rest).toString();
+        } catch (CharacterCodingException e) {
+            if (unlessUtf8.isEmpty() || !mark.charset().equals(StandardCharsets.UTF_8)) {
+                throw failureAfter(
+                        new String(bytes, mark.length(), rest.position() - mark.length(), mark.charset()),
+                        "this character is not in the encoding " + mark.charset() + REMEDY);
+            }
+            text = new String(bytes, mark.length(), bytes.length - mark.length(), Charset.forName(unlessUtf8));
+        }
+        if (text.lastIndexOf('\0', 1) >= 0) {
+            throw failureAfter("", "this is UTF-32, or UTF-16 without a byte-order mark" + REMEDY);
+        }
+        return text;
+    }
+
+    private static String withoutEnd(String text) {
+        return text.endsWith(END_IN_DOS) ? text.substring(0, text.length() - 1) : text;
+    }
+
+    private static InvalidTextException failureAfter(String before, String cause) {
+        String[] lines = before.split("\r\n?|\n", -1);
+        return new InvalidTextException(lines.length + ":" + (lines[lines.length - 1].length() + 1) + ": " + cause);
     }
 
     /** Returns a reader for a stream that may remain open for long. Its lines are available as soon as they arrive. */
     public static BufferedReader reader(InputStream stream) throws IOException {
-        byte[] first = new byte[TextEncoding.BYTES_SEEN];
-        // A single read returns what is available, because a person may have typed only one line.
+        byte[] first = new byte[MARK_BYTES_MAX];
+        // A single read returns what is available, because a person may have typed only one short line.
         int length = Math.max(0, stream.read(first));
-        TextEncoding encoding = TextEncoding.of(Arrays.copyOf(first, length));
-        int markLength = encoding.markLength();
+        Mark mark = markOf(Arrays.copyOf(first, length));
         InputStream whole =
-                new SequenceInputStream(new ByteArrayInputStream(first, markLength, length - markLength), stream);
-        return new BufferedReader(new InputStreamReader(whole, encoding.charset()));
+                new SequenceInputStream(new ByteArrayInputStream(first, mark.length(), length - mark.length()), stream);
+        return new BufferedReader(new InputStreamReader(whole, mark.charset()));
     }
 }

@@ -16,16 +16,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TextFileTest {
     private static final String TEXT = "owner: Jürgen Groß 漢 𝄞\r\n";
 
     static Stream<byte[]> encodings() {
-        return Stream.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE")
-                .map(Charset::forName)
-                .flatMap(charset -> Stream.of(("\ufeff" + TEXT).getBytes(charset), TEXT.getBytes(charset)))
-                // UTF-32 without a mark is of no tool.
-                .filter(bytes -> !(bytes.length == 4 * TEXT.codePointCount(0, TEXT.length())));
+        return Stream.concat(
+                Stream.of(TEXT.getBytes(StandardCharsets.UTF_8)),
+                Stream.of("UTF-8", "UTF-16LE", "UTF-16BE")
+                        .map(name -> ("\ufeff" + TEXT).getBytes(Charset.forName(name))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM"})
+    void anotherWideEncodingIsAnErrorWithTheRemedy(Charset charset) {
+        byte[] bytes = TEXT.getBytes(charset);
+
+        assertThatThrownBy(() -> TextFile.decodeStrictly(bytes)).hasMessageEndingWith("save the file as UTF-8");
+        assertThatThrownBy(() -> TextFile.decodeLeniently(bytes)).hasMessageEndingWith("save the file as UTF-8");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\u0085", "\u2028", "\u2029"})
+    void aLineEndOfUnicodeCannotHideASettingInAComment(String end) {
+        byte[] bytes = ("a=1\r# note" + end + "b=2").getBytes(StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() -> TextFile.decodeLeniently(bytes)).hasMessageStartingWith("2:7: this line end");
     }
 
     @ParameterizedTest
@@ -71,7 +88,7 @@ class TextFileTest {
     }
 
     @Test
-    void aPropertiesFileOfZooKeeperMayBeLatin1() {
+    void aPropertiesFileOfZooKeeperMayBeLatin1() throws IOException {
         assertThat(TextFile.decodeProperties("password=ü".getBytes(StandardCharsets.ISO_8859_1)))
                 .isEqualTo("password=ü");
     }

@@ -53,7 +53,7 @@ final class ProfileFile {
                         .orElseGet(() -> home().resolve(".config"))
                         .resolve("paddock/profiles"));
         List<String> lines =
-                TextFile.decodeLeniently(InputFiles.readBytes(file)).lines().toList();
+                InputFiles.readLeniently(file).lines().toList();
         String section = "";
         for (int at = 0; at < lines.size(); at++) {
             section = parse(trimmed(lines.get(at)), section, file + ":" + (at + 1));

@@ -331,7 +331,7 @@ final class ShellOptions {
     private static Map<String, String> clientProperties(Optional<Path> configuration) {
         Map<String, String> properties = new HashMap<>();
         configuration.ifPresent(file -> {
-            String text = TextFile.decodeProperties(InputFiles.readBytes(file));
+            String text = InputFiles.decodeProperties(file.toString(), InputFiles.readBytes(file));
             PropertiesFile.parse(file.toString(), text)
                     .forEach(line ->
                             properties.put(line.key().strip(), line.value().strip()));

@@ -1,9 +1,10 @@
 package io.paddock.server.config;
 
 import io.paddock.quorum.Vote;
-import io.paddock.textfile.ExactLines;
 import io.paddock.textfile.InvalidTextException;
 import io.paddock.textfile.TextFile;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,8 +15,9 @@ import java.util.regex.Pattern;
 public final class MemberLinesEditor {
 
     private static final Pattern CONTINUED = Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*\\\\\\R\\z");
-    private static final Pattern COMMENT_AND_END = Pattern.compile("(?:\\h+#[^\\r\\n]*)?\\R?\\z");
+    private static final Pattern COMMENT_AND_END = Pattern.compile("(?:[ \\t]+#[^\\r\\n]*)?\\R?\\z");
     private static final Pattern END = Pattern.compile("(?:\\r\\n|\\r|\\n)\\z");
+    private static final Pattern AFTER_END = Pattern.compile("(?<=\\n)|(?<=\\r)(?!\\n)");
 
     private MemberLinesEditor() {}
 
@@ -26,14 +28,18 @@ public final class MemberLinesEditor {
      */
     public static byte[] edit(MemberFile file, byte[] content, List<EnsembleMember> members) throws ConfigException {
         String name = file.path().toString();
-        ExactLines exact = exactLines(name, content);
-        List<String> lines = new ArrayList<>(exact.lines());
+        TextFile.Mark mark = TextFile.markOf(content);
+        // ISO 8859-1 keeps every byte of any encoding that includes ASCII.
+        Charset charset = mark.charset().equals(StandardCharsets.UTF_8) ? StandardCharsets.ISO_8859_1 : mark.charset();
+        String exact = new String(content, mark.length(), content.length - mark.length(), charset);
+        List<String> lines = new ArrayList<>(List.of(AFTER_END.split(exact)));
+        String lineEnd = find(END, lines.get(0)).orElse("\n");
         List<EnsembleMember> servers =
                 members.stream().map(member -> member.withVote(Vote.PLAIN)).toList();
         List<EnsembleMember> added = new ArrayList<>(servers);
         List<String> groups = new ArrayList<>(GroupLines.votersOf(members).lines());
         int end = lines.size();
-        for (SettingLines.Line line : SettingLines.read(name, TextFile.decodeLeniently(content))) {
+        for (SettingLines.Line line : SettingLines.read(name, text(name, content))) {
             SettingSource setting = new SettingSource(name, List.of(line));
             for (SettingSource.Setting old : EnsembleReader.groupLines(setting).values()) {
                 if (!groups.remove(old.key() + "=" + old.plain())) {
@@ -52,7 +58,6 @@ public final class MemberLinesEditor {
                 }
             }
         }
-        String lineEnd = find(END, exact.lines().get(0)).orElse("\n");
         StringBuilder text = new StringBuilder(String.join("", lines.subList(0, end)));
         if (added.size() + groups.size() > 0
                 && !text.isEmpty()
@@ -61,8 +66,8 @@ public final class MemberLinesEditor {
         }
         added.forEach(member -> text.append(textOf(member)).append(lineEnd));
         groups.forEach(group -> text.append(group).append(lineEnd));
-        byte[] edited = exact.encode(text + String.join("", lines.subList(end, lines.size())));
-        if (!file.membersIn(TextFile.decodeLeniently(edited)).equals(members)) {
+        byte[] edited = (new String(content, 0, mark.length(), charset) + text + String.join("", lines.subList(end, lines.size()))).getBytes(charset);
+        if (!file.membersIn(text(name, edited)).equals(members)) {
             throw new ConfigException(name + ": the edited file would list other servers");
         }
         return edited;
@@ -77,9 +82,9 @@ public final class MemberLinesEditor {
         return end;
     }
 
-    private static ExactLines exactLines(String name, byte[] content) throws ConfigException {
+    private static String text(String name, byte[] content) throws ConfigException {
         try {
-            return ExactLines.of(content);
+            return TextFile.decodeLeniently(content);
         } catch (InvalidTextException invalid) {
             throw new ConfigException(name + ": " + invalid.getMessage(), invalid);
         }

@@ -25,7 +25,7 @@ final class MemberLinesEditorTest {
         "UTF-8, true, CRLF",
         "windows-1252, false, CRLF",
         "UTF-16LE, true, CRLF",
-        "UTF-16BE, false, CR"
+        "UTF-16BE, true, CR"
     })
     void onlyTheLinesOfChangedServersDiffer(Charset charset, boolean hasMark, String lineEnd) throws Exception {
         String kept = "# Zürich… \\\n  server.1 = a:1:\\\n  2;2181\nnote=x\\\nserver.9=value\n#server.2=b:1:2\n";

@@ -16,14 +16,10 @@ public final class SavedText {
         files.put("UTF-8 with a byte-order mark", marked(text, StandardCharsets.UTF_8));
         files.put("UTF-16 with a byte-order mark", marked(text, StandardCharsets.UTF_16LE));
         files.put("big-endian UTF-16 with a byte-order mark", marked(text, StandardCharsets.UTF_16BE));
-        files.put("UTF-16 without a byte-order mark", text.getBytes(StandardCharsets.UTF_16LE));
-        files.put("big-endian UTF-16 without a byte-order mark", text.getBytes(StandardCharsets.UTF_16BE));
         files.put("Windows' own encoding", text.getBytes(Charset.forName("windows-1252")));
         files.put("Windows' line ends", utf8(text.replace("\n", "\r\n")));
         files.put("PowerShell's >", marked(text.replace("\n", "\r\n"), StandardCharsets.UTF_16LE));
         files.put("old Macs' line ends", utf8(text.replace("\n", "\r")));
-        files.put("line ends of Unicode", utf8(text.replace("\n", "\u2028")));
-        files.put("line ends of mainframes", utf8(text.replace("\n", "\u0085")));
         files.put("no end of the last line", utf8(text.strip()));
         files.put("blank lines at the end", utf8(text + "\n  \n\n"));
         files.put("blanks at the ends of lines", utf8(text.replace("\n", " \t\n")));

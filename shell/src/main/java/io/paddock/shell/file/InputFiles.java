@@ -28,7 +28,12 @@ public final class InputFiles {
 
     /** Like {@link #decode}, but reads a text that is not UTF-8 as ISO 8859-1, as {@code PropertyResourceBundle} does. */
     public static String decodeProperties(String name, byte[] bytes) {
-        return TextFile.decodeProperties(bytes);
+        return decodeWith(TextFile::decodeProperties, name, bytes);
+    }
+
+    /** Returns the text of a configuration, which may be in Windows-1252. */
+    public static String readLeniently(Path file) {
+        return decodeWith(TextFile::decodeLeniently, file.toString(), readBytes(file));
     }
 
     /**
@@ -37,10 +42,18 @@ public final class InputFiles {
      * @param name the name of the source, for messages
      */
     public static String decode(String name, byte[] bytes) {
+        return decodeWith(TextFile::decodeStrictly, name, bytes);
+    }
+
+    private static String decodeWith(Decoder decoder, String name, byte[] bytes) {
         try {
-            return TextFile.decodeStrictly(bytes);
+            return decoder.decode(bytes);
         } catch (InvalidTextException e) {
             throw ShellFailure.usage(name + ":" + e.getMessage());
         }
+    }
+
+    private interface Decoder {
+        String decode(byte[] bytes) throws InvalidTextException;
     }
 }

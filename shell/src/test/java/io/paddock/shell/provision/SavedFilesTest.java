@@ -43,9 +43,7 @@ class SavedFilesTest {
             variants.add(Arguments.of("CR", name, text.replace("\n", "\r").getBytes(StandardCharsets.UTF_8)));
             variants.add(Arguments.of("no line end", name, text.strip().getBytes(StandardCharsets.UTF_8)));
             for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-                byte[] plain = text.getBytes(Charset.forName(charset));
                 byte[] marked = ("\ufeff" + text).getBytes(Charset.forName(charset));
-                variants.add(Arguments.of(charset, name, plain));
                 variants.add(Arguments.of(charset + " with a mark", name, marked));
             }
         });
@@ -147,9 +145,10 @@ class SavedFilesTest {
     private static List<byte[]> savedForms(String text) {
         List<byte[]> forms = new ArrayList<>();
         for (String form : List.of(text, "\ufeff" + text.replace("\n", "\r\n"))) {
-            for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-                forms.add(form.getBytes(Charset.forName(charset)));
-            }
+            forms.add(form.getBytes(StandardCharsets.UTF_8));
+        }
+        for (String charset : List.of("UTF-16LE", "UTF-16BE")) {
+            forms.add(("\ufeff" + text).getBytes(Charset.forName(charset)));
         }
         return forms;
     }

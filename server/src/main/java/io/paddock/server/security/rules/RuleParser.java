@@ -5,6 +5,7 @@ import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.config.IdentitySyntax;
+import io.paddock.textfile.InvalidTextException;
 import io.paddock.textfile.TextFile;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ record RuleParser(String digestAlgorithm, boolean trustsAnyCa) {
         List<Rule> rules = new ArrayList<>();
         List<String> mode = List.of();
         int number = 0;
-        for (String line : (Iterable<String>) TextFile.decodeLeniently(file).lines()::iterator) {
+        for (String line : (Iterable<String>) text(file).lines()::iterator) {
             List<String> fields = fields(line, ++number);
             if (fields.equals(TRIAL) || fields.equals(ENFORCE)) {
                 require(mode.isEmpty() || mode.equals(fields), number, "an earlier line sets the other mode");
@@ -88,6 +89,14 @@ record RuleParser(String digestAlgorithm, boolean trustsAnyCa) {
         int permissions = Permission.ofLetters(fields.get(2).toLowerCase(Locale.ROOT));
         require(permissions != 0, line, "expected permissions that consist of the letters c, d, r, w and a");
         return new Rule(line, identity(fields.get(0), line), path, permissions);
+    }
+
+    private static String text(byte[] file) throws InvalidRulesException {
+        try {
+            return TextFile.decodeLeniently(file);
+        } catch (InvalidTextException e) {
+            throw new InvalidRulesException(0, "line " + e.getMessage());
+        }
     }
 
     private Identity identity(String text, int line) throws InvalidRulesException {
