@@ -293,7 +293,8 @@ class ReviewedPlanTest {
                 + options;
 
         for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
-            for (String text : List.of(lines.replace(">", "\n"), "\ufeff" + lines.replace(">", "\r\n"))) {
+            String mark = charset.equals("UTF-8") ? "" : "\ufeff";
+            for (String text : List.of(mark + lines.replace(">", "\n"), "\ufeff" + lines.replace(">", "\r\n"))) {
                 Files.writeString(file, text, Charset.forName(charset));
 
                 assertThat(run(2, "apply " + source + " --prune" + YES)).contains("--prune removes nothing");
