@@ -23,6 +23,7 @@ import org.apache.commons.io.input.BOMInputStream;
  */
 public final class TextFile {
     private static final int MARK_BYTES_MAX = 3;
+    private static final Mark NO_MARK = new Mark(StandardCharsets.UTF_8, 0);
     private static final String END_IN_DOS = "\u001a";
     private static final String REMEDY = "; save the file as UTF-8";
 
@@ -37,13 +38,18 @@ public final class TextFile {
 
     /** Returns the encoding that the first bytes announce, or UTF-8. */
     public static Mark markOf(byte[] bytes) {
+        // Loading the library takes 30 ms of a start, and no mark begins with a byte of ASCII.
+        return bytes.length == 0 || bytes[0] >= 0 ? NO_MARK : readMark(bytes);
+    }
+
+    private static Mark readMark(byte[] bytes) {
         try (BOMInputStream in = BOMInputStream.builder()
                 .setInputStream(new ByteArrayInputStream(bytes))
                 .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
                 .get()) {
             return in.hasBOM()
                     ? new Mark(Charset.forName(in.getBOMCharsetName()), in.getBOM().length())
-                    : new Mark(StandardCharsets.UTF_8, 0);
+                    : NO_MARK;
         } catch (IOException e) {
             throw new UncheckedIOException("reading an array cannot fail", e);
         }

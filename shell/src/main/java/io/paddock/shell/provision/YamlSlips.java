@@ -1,6 +1,7 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.file.FalseBlanks;
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
@@ -10,7 +11,7 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.reader.StreamReader;
 
-/** Rejects characters that the YAML parser would accept, although the author cannot have meant them. */
+/** Rejects characters in YAML that the author cannot have meant, and mostly cannot see. */
 final class YamlSlips {
     /** The indentation and a key with its colon, each of which may be missing, and the next character. */
     private static final Pattern BEFORE_VALUE =
@@ -67,6 +68,19 @@ final class YamlSlips {
             falseBlankBeforeValue(scalar.getValue()).ifPresent(c -> {
                 throw SourceNode.failure(where, "the colon is followed by " + FalseBlanks.advice(c));
             });
+        }
+    }
+
+    /** Fails if a character that looks like a blank explains the parser's error, which may be in the line after it. */
+    static void refuseFalseBlankNear(String file, String text, Mark error) {
+        List<String> lines = text.lines().limit(error.getLine() + 1L).toList();
+        for (int at = Math.max(0, lines.size() - 2); at < lines.size(); at++) {
+            OptionalInt found = falseBlankBeforeValue(lines.get(at));
+            if (found.isPresent()) {
+                throw SourceNode.failure(
+                        file + ":" + (at + 1) + ":" + (lines.get(at).indexOf(found.getAsInt()) + 1),
+                        "not YAML: found " + FalseBlanks.advice(found.getAsInt()));
+            }
         }
     }
 

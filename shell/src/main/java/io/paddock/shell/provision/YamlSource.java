@@ -41,11 +41,9 @@ final class YamlSource {
 
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
-    /** The parts of the parser's reasons that quote the text, which may be secret. A tab is named. */
-    private static final Pattern QUOTATION = Pattern.compile(
-            "(?<=undefined alias|tag handle|escape character) .*|,? but found.*"
-                    + "|'(?!\\\\t).*' (?=that cannot)|\\. \\(Do not use (?!\\\\t).*",
-            Pattern.DOTALL);
+    /** The parts of the parser's reasons that quote the text, which may be secret. */
+    private static final Pattern QUOTATION =
+            Pattern.compile("(?<=undefined alias|tag handle|escape character) .*|,? but found.*", Pattern.DOTALL);
 
     private final String file;
     private final Set<Node> open = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -85,6 +83,7 @@ final class YamlSource {
             }
             return new YamlSource(file, text.length()).select(documents, numbers);
         } catch (MarkedYAMLException e) {
+            YamlSlips.refuseFalseBlankNear(file, text, e.getProblemMark());
             String context = e.getContext() == null ? "" : e.getContext() + ", ";
             throw SourceNode.failure(
                     where(file, e.getProblemMark()),

@@ -61,7 +61,7 @@ class SavedFilesTest {
         return Stream.of(
                 Arguments.of(
                         "c.yaml", "db:\n  host:\u00a0h1\n", ":2:3: the colon is followed by U+00A0 (no-break space)"),
-                Arguments.of("c.yaml", "db:\n  host:\u00a0h1\n  port: 1\n", ":3:7: not YAML: mapping values"),
+                Arguments.of("c.yaml", "db:\n  host:\u00a0h1\n  port: 1\n", ":2:8: not YAML: found U+00A0"),
                 Arguments.of("c.yaml", "db:\n\u00a0 host: h1\n", ":2:1: this text begins or ends with U+00A0"),
                 Arguments.of("c.yaml", "a: b\n\ufeffdb: x\n", ":2:1: this text begins or ends with U+FEFF"),
                 Arguments.of("c.yaml", "db: \u201cJ M\u201d\n", ":1:5: the quote \u201c is a typographic one; type"),
