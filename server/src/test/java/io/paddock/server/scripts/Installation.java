@@ -20,6 +20,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.apache.commons.io.ByteOrderMark;
 
 /**
  * A copy of the scripts with built jars next to them, in which a stand-in usually takes the server's place: it reads the
@@ -144,6 +145,7 @@ final class Installation implements AutoCloseable {
             addAll(entries, classes, classes);
             for (Path module : List.of(
                     ClassLocation.of(TextFile.class),
+                    ClassLocation.of(ByteOrderMark.class),
                     ClassLocation.of(DurableFiles.class),
                     ClassLocation.of(Vote.class))) {
                 if (Files.isDirectory(module)) {
