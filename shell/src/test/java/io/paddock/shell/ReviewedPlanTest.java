@@ -221,6 +221,20 @@ class ReviewedPlanTest {
     }
 
     @Test
+    void aShorterListLosesItsSurplusElementsWithoutPrune() throws IOException {
+        String first = "$lists: children\nl: [a, {x: 1, y: 2}, c]\ne: [a]\nother: 1";
+        run(0, "apply " + source(first) + " --root /app" + YES);
+        run(0, "create /app/l/lock x");
+
+        run(2, "plan " + source("$lists: children\nl: [{x: 1}, {x: 3}]\ne: []") + " --root /app --out " + plan);
+        run(0, "apply " + plan + YES);
+
+        assertThat(run(0, "export /app --format properties"))
+                .contains("e$null=\n", "l/[0]/x=1\nl/[1]/x=3\nl/lock=x\nother=1\n")
+                .doesNotContain("[0]=", "/y=", "[2]");
+    }
+
+    @Test
     void listsAreStoredAsTheSourceStates() throws IOException {
         String yaml = """
             $lists: json

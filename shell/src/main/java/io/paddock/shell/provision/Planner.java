@@ -136,6 +136,8 @@ public final class Planner {
         if (isRemoving) {
             desired.requireContentToPrune();
             changes.addAll(removals(extra, actual, markers));
+        } else {
+            changes.addAll(removals(takeSurplusElements(extra, desired), actual, markers));
         }
         if (changes.stream()
                 .anyMatch(step -> step.kind() == PlanStep.Kind.SET || step.kind() == PlanStep.Kind.SET_ACL)) {
@@ -163,6 +165,18 @@ public final class Planner {
                 isMarkerStale,
                 warnings,
                 ownership);
+    }
+
+    /** Removes the remains of longer lists from {@code extra}, and returns them. */
+    private List<String> takeSurplusElements(List<String> extra, DesiredTree desired) {
+        List<String> surplus = extra.stream()
+                .filter(path -> desired.isInElement(ZnodePaths.relative(scope.root(), path)))
+                .toList();
+        if (!surplus.isEmpty()) {
+            desired.requireContentToPrune();
+            extra.removeAll(Set.copyOf(surplus));
+        }
+        return surplus;
     }
 
     /**

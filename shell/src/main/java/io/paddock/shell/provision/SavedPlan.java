@@ -97,9 +97,10 @@ public final class SavedPlan {
         secrets.stream()
                 .filter(secret -> !stored.containsKey(secret))
                 .forEach(secret -> hidden.add(values.get(secret)));
-        List<String> named = desired.znodes().keySet().stream()
-                .map(path -> ZnodePaths.under(scope.root(), path))
-                .toList();
+        List<String> named = new ArrayList<>();
+        desired.znodes().keySet().forEach(path -> named.add(ZnodePaths.under(scope.root(), path)));
+        // A shorter list deletes znodes even without --prune.
+        plan.changes().forEach(change -> named.add(change.path()));
         Map<String, Json> stamps = new LinkedHashMap<>();
         Premises.of(zooKeeper, scope, named, plan.actual()).forEach((path, at) -> stamps.put(path, Json.string(at)));
         Json json = plan.ownership()
