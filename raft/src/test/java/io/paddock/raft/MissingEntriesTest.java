@@ -29,6 +29,8 @@ class MissingEntriesTest {
             follower.start(StartMode.FOUNDING);
             try (PlayedLeader leader = new PlayedLeader(1, 1, index -> 1, follower)) {
                 leader.append(0, 5, 5);
+                // A follower that has never caught up is expected to be behind.
+                Wait.until("service", follower.raft()::isCurrent);
 
                 leader.append(6, 5, 9);
 
