@@ -41,11 +41,18 @@ class RefusedCommandTest {
 
     /** The shared server gives tests only chroots. */
     @Test
-    void aPruneWithoutARootDeletesOnlyTheSourcesOwnZnodes() {
+    void aSourceWithoutARootFailsAtFirstAndLaterDeletesOnlyItsOwnZnodes() {
         ShellUnderTest shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", server));
         String apply = "apply - --source piped --yes --no-backup";
         shell.run("--connect-timeout", "60000", "create", "/kafka");
-        assertThat(shell.runWithInput("{a: {b: 1}, c: 1}", "-c", apply)).isEqualTo(ExitStatus.DONE);
+        for (String options : List.of("", " --adopt")) {
+            assertThat(shell.runWithInput("forgotten: 1", "-c", apply + options))
+                    .as(options)
+                    .isEqualTo(ExitStatus.REFUSED);
+        }
+        assertThat(shell.transcript().text()).contains("--root is missing: the source would go to /");
+        assertThat(shell.runWithInput("{a: {b: 1}, c: 1}", "-c", apply + " --root /"))
+                .isEqualTo(ExitStatus.DONE);
 
         for (String options : List.of(" --prune", " --prune --adopt")) {
             assertThat(shell.runWithInput("a: 1", "-c", apply + options))

@@ -189,6 +189,11 @@ final class Claim {
                 throw withoutRoot("the source would write " + step.path() + ", which it does not own");
             }
         }
+        // Only a chroot or the source's own record shows that the user means the top of the tree.
+        boolean isFirst = marker.isEmpty() || (scope.isAdopting() && hasOtherOwner());
+        if (!hasRoot(scope) && scope.chroot().isEmpty() && isFirst) {
+            throw withoutRoot("the source would go to /");
+        }
         return warnings;
     }
 
