@@ -128,8 +128,15 @@ final class RoutineSlips {
             }
             case DEFAULT_ROLLBACK_FILE -> {
                 file(name + "/job1/eu-west-1/config.yaml", text + "new: 1");
+                String place = ".local/state/paddock/rollback";
+                // Any of these may be the only way back for another subtree or ensemble.
+                List<Path> earlier = new ArrayList<>();
+                for (int i = 0; i < 150; i++) {
+                    earlier.add(Path.of(file(place + "/paddock-backup-20200101-000000-000-" + i + ".json", "{}")));
+                }
                 String printed = meant(0, "apply " + source + overlay + target.replace(" --no-backup", ""));
-                softly.assertThat(printed).contains("saved in " + directory.resolve(".local/state/paddock/rollback"));
+                softly.assertThat(printed).contains("saved in " + directory.resolve(place));
+                softly.assertThat(earlier).allMatch(Files::exists);
             }
             case DECLARED_RECORD -> {
                 String declaration = "$source: {name: a, root: " + root + "-routes, record: " + root + "-record}\n";

@@ -1,7 +1,6 @@
 package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.ExitStatus;
-import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.provision.Apply;
 import io.paddock.shell.provision.Permissions;
@@ -208,19 +207,11 @@ public final class PlanWriter {
         if (call.value("--backup").filter(String::isEmpty).isPresent()) {
             throw call.usage("--backup is empty; name the rollback file");
         }
-        Instant now = Instant.now();
         Path file = call.value("--backup")
                 .map(Path::of)
-                .orElseGet(() -> new RollbackDirectory(call.host().environment()).newFile(now));
+                .orElseGet(() -> new RollbackDirectory(call.host().environment()).newFile(Instant.now()));
         RollbackFile.write(file, target, scope, plan, apply);
         call.output().remark("The replaced data is saved in " + file);
-        if (!call.has("--backup")) {
-            try {
-                new RollbackDirectory(call.host().environment()).deleteOld(now);
-            } catch (IOException e) {
-                call.output().remark("Warning: cannot delete old rollback files: " + FileFailures.reason(e));
-            }
-        }
         return file;
     }
 }
