@@ -49,6 +49,23 @@ class ReviewedPlanTest {
     }
 
     @Test
+    void theRevisionInTheRecordConfirmsNoGuessOfProtectedData() throws IOException {
+        String yaml = "open: %s\npin: {$data: '%s', $acl: 'auth::cdrwa,digest:bob:%s=:r'}";
+        String hash = "A".repeat(27);
+
+        String revision = revisionAfter(yaml.formatted(1, 4711, hash));
+
+        assertThat(revisionAfter(yaml.formatted(1, 4712, hash))).isEqualTo(revision);
+        assertThat(revisionAfter(yaml.formatted(1, 4712, "E".repeat(27)))).isEqualTo(revision);
+        assertThat(revisionAfter(yaml.formatted(2, 4712, hash))).isNotEqualTo(revision);
+    }
+
+    private String revisionAfter(String yaml) throws IOException {
+        run(0, "apply " + source(yaml) + " --root /app" + YES);
+        return run(0, "get /app/.provisioned").split("\"revision\":|,\"time\"", -1)[1];
+    }
+
+    @Test
     void aSavedPlanIsAppliedOnceAndWithoutItsSource() throws IOException {
         run(0, "apply " + source("a: 1\nold: 1\nq: 1") + " --root /app --revision own" + YES);
         String yaml = """
@@ -230,7 +247,7 @@ class ReviewedPlanTest {
         run(0, "apply " + plan + YES);
 
         assertThat(run(0, "export /app --format properties"))
-                .contains("e$null=\n", "l/[0]/x=1\nl/[1]/x=3\nl/lock=x\nother=1\n")
+                .contains("e$null=\n", "l/[0]/x=1\n", "l/[1]/x=3\nl/lock=x\nother=1\n")
                 .doesNotContain("[0]=", "/y=", "[2]");
     }
 

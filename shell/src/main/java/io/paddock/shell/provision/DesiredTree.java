@@ -213,9 +213,9 @@ public final class DesiredTree {
         return desired != null && desired.isContentGiven();
     }
 
-    /** Returns a digest of the whole tree, which is its revision unless the user gives one. */
-    public String revision() {
-        return Digest.of(this);
+    /** Returns a digest of what the plan leaves public of this tree, which is its revision unless the user gives one. */
+    public String revision(Plan plan) {
+        return Digest.of(this, plan);
     }
 
     static NavigableMap<String, Desired> emptyMap() {
@@ -376,7 +376,8 @@ public final class DesiredTree {
         }
 
         private void addElements(String path, SourceNode node, SourceNode list) {
-            boolean isAclShallow = node.children().containsKey("$acl") && !node.children().containsKey("$subtreeAcl");
+            boolean isAclShallow =
+                    node.children().containsKey("$acl") && !node.children().containsKey("$subtreeAcl");
             if (isAclShallow || isTrue(node, "$sensitive")) {
                 throw SourceNode.failure(
                         list.where(),

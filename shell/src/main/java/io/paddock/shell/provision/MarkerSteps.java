@@ -12,7 +12,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 
-/** Writes the marker after a plan. It lists the secrets and a digest of all data, so it is protected as they are. */
+/** Writes the marker after a plan. It lists the secrets, so it is protected as they are. */
 final class MarkerSteps {
     private static final int UPKEEP = Perms.READ | Perms.WRITE | Perms.ADMIN;
 

@@ -46,7 +46,9 @@ public final class ApplyCommand implements ShellCommand {
                 call.zooKeeper(),
                 scope,
                 plan,
-                planned.keptRevision().or(() -> call.value("--revision")).orElseGet(planned.desired()::revision));
+                planned.keptRevision()
+                        .or(() -> call.value("--revision"))
+                        .orElseGet(() -> planned.desired().revision(plan)));
         ProvisionOptions.announce(call, plan);
         if (call.has("--dry-run")) {
             if (!plan.isEmpty()) {

@@ -77,7 +77,7 @@ final class MirrorTarget {
 
     private void write(Plan plan, DesiredTree desired) throws KeeperException, InterruptedException {
         ProvisionOptions.refuseExposure(call, from, to, plan);
-        Apply apply = writer.prepare(to.zooKeeper(), scope, plan, desired.revision());
+        Apply apply = writer.prepare(to.zooKeeper(), scope, plan, desired.revision(plan));
         extra.addAll(plan.extra());
         if (!call.has("--continuous")) {
             List<PlanDisplay.Side> sides = List.of(
