@@ -1,5 +1,6 @@
 package io.paddock.clients;
 
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -24,6 +25,8 @@ public final class OperatorSecret {
 
     private static final String PROOF_ALGORITHM = "HmacSHA256";
     private static final String ADDRESS = "# address ";
+    private static final String ALL = "*";
+    private static final String ALL_IPV4 = "*.*.*.*";
     private static final String SCHEME = "digest:";
 
     private OperatorSecret() {}
@@ -31,13 +34,17 @@ public final class OperatorSecret {
     /** Returns the contents of the file for a server with these client ports. */
     public static String text(String login, List<InetSocketAddress> listening) {
         return listening.stream()
-                .map(address -> line(
-                                address.getAddress().isAnyLocalAddress()
-                                        ? "*"
-                                        : address.getAddress().getHostAddress(),
-                                address)
-                        + "\n")
+                .map(address -> line(hostOf(address.getAddress()), address) + "\n")
                 .collect(Collectors.joining("", "", SCHEME + login + "\n"));
+    }
+
+    private static String hostOf(InetAddress listening) {
+        return listening.isAnyLocalAddress() ? wildcardOf(listening) : listening.getHostAddress();
+    }
+
+    /** Java's IPv6 sockets serve both families. Next to an IPv4 socket, another program can take the port for IPv6. */
+    private static String wildcardOf(InetAddress address) {
+        return address instanceof Inet4Address ? ALL_IPV4 : ALL;
     }
 
     private static String line(String host, InetSocketAddress address) {
@@ -47,8 +54,10 @@ public final class OperatorSecret {
     /** Returns the credential in a file, unless it belongs to another server than the one at this resolved address. */
     public static Optional<String> credentialFor(InetSocketAddress server, String text) {
         List<String> lines = text.lines().toList();
-        boolean isItsServer = lines.contains(line(server.getAddress().getHostAddress(), server))
-                || (lines.contains(line("*", server)) && isOfThisMachine(server.getAddress()));
+        InetAddress address = server.getAddress();
+        boolean hasWildcard = lines.contains(line(ALL, server)) || lines.contains(line(wildcardOf(address), server));
+        boolean isItsServer =
+                lines.contains(line(address.getHostAddress(), server)) || (hasWildcard && isOfThisMachine(address));
         return credentialIn(text).filter(line -> isItsServer);
     }
 

@@ -37,8 +37,7 @@ public final class LocalOperator {
     private LocalOperator() {}
 
     /** A server's secret, with the settings for a session that reaches only this server. */
-    private record Secret(
-            Path file, String text, InetSocketAddress server, Credential login, ConnectSettings settings) {
+    record Secret(Path file, String text, InetSocketAddress server, Credential login, ConnectSettings settings) {
 
         ConnectSettings with(List<Credential> others, Credential own) {
             String host = new ConnectStringParser(settings.servers())
@@ -52,6 +51,10 @@ public final class LocalOperator {
                             || isOwnedBy(text, other))));
             return settings.withCredentials(all);
         }
+
+        ConnectSettings asSuperUser() {
+            return with(List.of(), login.following(file, later -> OperatorSecret.credentialFor(server, later)));
+        }
     }
 
     /** Returns the settings for the first of the servers that is on this machine, with its secret. */
@@ -63,11 +66,7 @@ public final class LocalOperator {
                 .orElseThrow(() -> failure("none of " + settings.servers() + " is on this machine"));
         try (OtherSession session = new OtherSession(only(settings, server))) {
             SizeCheckingClient client = (SizeCheckingClient) session.zooKeeper();
-            Secret secret = secretOf(client, server, rights(client));
-            return secret.with(
-                    List.of(),
-                    secret.login()
-                            .following(secret.file(), text -> OperatorSecret.credentialFor(secret.server(), text)));
+            return secretOf(client, server, rights(client)).asSuperUser();
         } catch (UnusableSecretException unusable) {
             throw failure(unusable.reason);
         } catch (KeeperException.NoNodeException unknown) {
@@ -156,6 +155,12 @@ public final class LocalOperator {
         }
         InetSocketAddress server =
                 client.remoteAddress().orElseThrow(() -> new UnusableSecretException("the connection was lost"));
+        return secretIn(name, named, server, client.settings());
+    }
+
+    /** @param server the address at which the program that has named the file listens */
+    static Secret secretIn(String name, InetSocketAddress named, InetSocketAddress server, ConnectSettings settings)
+            throws UnusableSecretException {
         try {
             Path file = Path.of(name);
             String text = read(file);
@@ -163,7 +168,7 @@ public final class LocalOperator {
                     .orElseThrow(() -> new UnusableSecretException(file + " belongs to a server at another address"));
             // The client draws any address of a name such as localhost, and another program may listen at one of them.
             // With TLS, the certificate must have the name, and identifies the server.
-            Encryption encryption = client.settings().encryption();
+            Encryption encryption = settings.encryption();
             InetSocketAddress safe = encryption == Encryption.TLS || isOwnedBy(text, named)
                     ? named
                     : InetSocketAddress.createUnresolved(server.getAddress().getHostAddress(), server.getPort());
@@ -172,7 +177,7 @@ public final class LocalOperator {
                     text,
                     server,
                     Credential.parse(line),
-                    only(client.settings(), safe).withEncryption(encryption));
+                    only(settings, safe).withEncryption(encryption));
         } catch (InvalidPathException invalid) {
             throw new UnusableSecretException("the server names an invalid path");
         } catch (IOException unreadable) {
@@ -227,7 +232,7 @@ public final class LocalOperator {
         return new ShellFailure(ExitStatus.NOT_AUTHORISED, "Cannot use --operator: " + reason);
     }
 
-    private static final class UnusableSecretException extends Exception {
+    static final class UnusableSecretException extends Exception {
         private static final long serialVersionUID = 1;
 
         private final String reason;
