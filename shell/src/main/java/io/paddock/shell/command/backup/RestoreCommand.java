@@ -39,7 +39,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -59,8 +58,25 @@ public final class RestoreCommand implements ShellCommand {
             return znodes.stream()
                     .filter(znode -> !znode.isEphemeral())
                     .collect(Collectors.toMap(
-                            znode -> ZnodePaths.under(target, ZnodePaths.relative(root, znode.path())),
+                            znode -> pathAt(target, znode),
                             znode -> znode.stat().getCzxid()));
+        }
+
+        /** Returns the znodes that had sequential children, or children that were gone, as a lock or a queue has. */
+        Set<String> numberingParentsAt(String target) {
+            Map<String, Long> named = znodes.stream()
+                    .map(FetchedZnode::path)
+                    .filter(path ->
+                            !path.equals(root) && !SEQUENTIAL.matcher(path).find())
+                    .collect(Collectors.groupingBy(ZnodePaths::parent, Collectors.counting()));
+            return znodes.stream()
+                    .filter(znode -> znode.sequence() > named.getOrDefault(znode.path(), 0L))
+                    .map(znode -> pathAt(target, znode))
+                    .collect(Collectors.toSet());
+        }
+
+        private String pathAt(String target, FetchedZnode znode) {
+            return ZnodePaths.under(target, ZnodePaths.relative(root, znode.path()));
         }
     }
 
@@ -127,8 +143,8 @@ public final class RestoreCommand implements ShellCommand {
         if (call.has("--dry-run")) {
             throw ShellFailure.silent(ExitStatus.DIFFERENT);
         }
-        if (!earlier.hasAllNumbers()) {
-            refuseReusedNumbers(call, plan);
+        if (!earlier.hasAllNumbers() && root.equals(source)) {
+            refuseReusedNumbers(call, plan, earlier.numberingParentsAt(root));
         }
         writer.confirm();
         Map<String, Integer> used = numbersDuringQuestion(call, root, beginNanos);
@@ -143,17 +159,14 @@ public final class RestoreCommand implements ShellCommand {
      * A parent that still exists has its own counter. One that returns would repeat the numbers that it gave out after
      * the backup, which may be fencing tokens. Without {@code --yes}, a person reads the warning before the question.
      */
-    private static void refuseReusedNumbers(Invocation call, Plan plan) {
-        if (!call.has("--yes")
-                || Stream.of("--reuse-numbers", "--no-numbers", "--into").anyMatch(call::has)) {
+    private static void refuseReusedNumbers(Invocation call, Plan plan, Set<String> parents) {
+        if (!call.has("--yes") || call.has("--reuse-numbers") || call.has("--no-numbers")) {
             return;
         }
         for (PlanStep step : plan.changes()) {
-            boolean isItem = step.kind() == PlanStep.Kind.CREATE
-                    && SEQUENTIAL.matcher(step.path()).find();
-            if (isItem && !plan.actual().containsKey(ZnodePaths.parent(step.path()))) {
-                throw ShellFailure.refused(ZnodePaths.parent(step.path())
-                        + " would repeat the sequence numbers that it gave out after the backup; nothing was changed."
+            if (step.kind() == PlanStep.Kind.CREATE && parents.contains(step.path())) {
+                throw ShellFailure.refused(step.path()
+                        + " could repeat the sequence numbers that it gave out after the backup; nothing was changed."
                         + " To accept that, add --reuse-numbers");
             }
         }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.acl.DigestIds;
+import io.paddock.backupfile.SavedStat;
+import io.paddock.backupfile.SavedZnode;
 import io.paddock.clients.OperatorSecret;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
@@ -12,6 +14,7 @@ import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.migration.ZooKeeperImport;
 import io.paddock.cluster.past.DiskSearch;
+import io.paddock.cluster.past.EditedBackup;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.Handshake;
 import io.paddock.cluster.wire.RawClient;
@@ -33,6 +36,7 @@ import java.util.function.Supplier;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.server.EphemeralType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,8 +104,8 @@ final class OperatorRuleTest {
 
     @Test
     void anUntrustedOperatorRestoresOnlyABackupWithThePresentLimits(@TempDir Path directory) throws Exception {
-        try (LocalEnsemble ensemble =
-                LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded())) {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(
+                EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded().withConfig("extendedTypesEnabled", "true"))) {
             server = ensemble.server(1);
             Path free = directory.resolve("free");
             Path blocking = directory.resolve("blocking");
@@ -116,7 +120,32 @@ final class OperatorRuleTest {
             assertThat(shell.run("snapshot", "restore", "--yes", blocking.toString()))
                     .as("a reader of the data directory")
                     .contains("Restored");
+            for (long owner : List.of(EphemeralType.CONTAINER_EPHEMERAL_OWNER, EphemeralType.TTL.toEphemeralOwner(1))) {
+                assertThat(restoreWithoutLogin(withOwnerOfLimits(blocking, owner)))
+                        .as("the present limits in a znode that would vanish")
+                        .contains("last.restored=false", "other client limits");
+            }
+            assertThat(restoreWithoutLogin(withOwnerOfLimits(blocking, 0))).contains("last.restored=true");
         }
+    }
+
+    private static Path withOwnerOfLimits(Path backup, long owner) throws IOException {
+        return EditedBackup.of(backup, description -> description, znode -> {
+            SavedStat of = znode.stat();
+            SavedStat owned = new SavedStat(
+                    of.czxid(),
+                    of.mzxid(),
+                    of.ctimeMs(),
+                    of.mtimeMs(),
+                    of.version(),
+                    of.childCreates(),
+                    of.aversion(),
+                    owner,
+                    of.pzxid());
+            return znode.path().equals(ROOT + "client-limits")
+                    ? new SavedZnode(znode.path(), znode.data(), owned, znode.acl())
+                    : znode;
+        });
     }
 
     private String restoreWithoutLogin(Path file) throws Exception {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.acl.DigestIds;
+import io.paddock.clients.OperatorSecret;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
@@ -13,6 +14,7 @@ import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.past.PastRecord;
 import io.paddock.past.PastStatus;
 import io.paddock.shell.EmbeddedShell;
+import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Uses the shell's commands for the past on a server on which every client is an operator. */
+/** Uses the shell's commands for the past with the default rule for operators, as a reader of the data directory. */
 final class RestoreTest {
     private static final Path RUNBOOK = Path.of("..", "..", "docs/operate/runbooks", "deleted-subtree.md");
     private static final Pattern STEP = Pattern.compile("(?m)^\\$ bin/shell.sh (.*)\n((?:(?!\\$ |```).*\n)*)");
@@ -53,10 +55,8 @@ final class RestoreTest {
 
     @BeforeAll
     static void start() throws Exception {
-        ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
-                .embedded()
-                .withConfig("paddock.diskReserveBytes", "0")
-                .withConfig("paddock.operators", "acls"));
+        ensemble = LocalEnsemble.start(
+                EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded().withConfig("paddock.diskReserveBytes", "0"));
         client = OfficialClient.connect(ensemble.connectString(), 40_000);
         operator = new EmbeddedShell(ensemble.connectString(), "ops:secret");
         deploy = new EmbeddedShell(ensemble.connectString(), "deploy:secret");
@@ -64,6 +64,14 @@ final class RestoreTest {
                 .await(
                         "the server deletes subtrees at once",
                         () -> operator.run("get", "/zookeeper/paddock").contains("delete.tree"));
+    }
+
+    /** Gives a raw client the trust that the shell gets by itself. */
+    private static PastClient asReader(OfficialClient raw) throws IOException {
+        String text = Files.readString(ensemble.server(1).dataFolder().resolve(OperatorSecret.NAME));
+        String login = OperatorSecret.credentialIn(text).orElseThrow().substring("digest:".length());
+        raw.zookeeper().addAuthInfo("digest", OperatorSecret.proof(login.getBytes(UTF_8), "127.0.0.1"));
+        return new PastClient(raw.zookeeper());
     }
 
     @AfterAll
@@ -186,9 +194,8 @@ final class RestoreTest {
         String first = "0x"
                 + Long.toHexString(client.zookeeper().exists("/parts", false).getCzxid());
 
-        PastRecord.Found parent = (PastRecord.Found) new PastClient(client.zookeeper())
-                .records("znode," + first + "/parts")
-                .get(0);
+        PastRecord.Found parent = (PastRecord.Found)
+                asReader(client).records("znode," + first + "/parts").get(0);
 
         assertThat(parent.children()).isLessThan(10);
         assertThat(parent.znode().stat().childCreates()).isEqualTo(10);
@@ -292,7 +299,7 @@ final class RestoreTest {
 
     @Test
     void theNumbersAfterABackupThatIsOlderThanTheEnsembleAreReportedAsUnknown() throws Exception {
-        PastClient past = new PastClient(client.zookeeper());
+        PastClient past = asReader(client);
         PastStatus older = past.await("numbers,1d/lost");
         past.result(older);
         PastStatus newer = past.await("numbers," + now() + "/lost");
@@ -300,6 +307,29 @@ final class RestoreTest {
 
         assertThat(older.message()).startsWith("this ensemble began after");
         assertThat(newer.message()).isEmpty();
+    }
+
+    @Test
+    void aParentReturnsFromABackupBeyondTheArchiveOnlyIfItsNumbersMayRepeat() throws Exception {
+        Path backup = directory.resolve("backup");
+        run("create -p /old/settings/port 80; create /old/queue; create -s /old/queue/n; create /old/lock");
+        run("create -s -e /old/lock/n; delete /old/lock/n0000000000; snapshot save " + backup);
+        run("rm -r /old; create /old");
+        long yesterdayMs = Instant.now().minus(Duration.ofDays(1)).toEpochMilli();
+        Path older = EditedBackup.of(
+                backup,
+                description -> description.replaceFirst("(?m)^time=\\d+", "time=" + yesterdayMs),
+                znode -> znode);
+        String restore = "restore --yes --no-backup --from " + older + " ";
+
+        assertThat(run(restore + "/old/settings; get /old/settings/port")).endsWith("80\n");
+        for (String parent : List.of("/old/queue", "/old/lock")) {
+            assertThat(fail(restore + parent)).contains(parent + " could repeat", "add --reuse-numbers");
+            assertThat(fail(restore + parent + " --into " + parent)).contains("add --reuse-numbers");
+            assertThat(client.zookeeper().exists(parent, false)).isNull();
+            assertThat(run(restore + parent + " --reuse-numbers; create -s " + parent + "/n"))
+                    .endsWith("n0000000001\n");
+        }
     }
 
     @Test
@@ -382,14 +412,14 @@ final class RestoreTest {
     void queriesAreLimitedInNumberAndBelongToTheirClient() throws Exception {
         try (OfficialClient owner = OfficialClient.connect(ensemble.connectString(), 40_000)) {
             owner.zookeeper().addAuthInfo("digest", "owner:secret".getBytes(UTF_8));
-            PastClient past = new PastClient(owner.zookeeper());
+            PastClient past = asReader(owner);
             List<Long> ids = new ArrayList<>();
             for (int i = 0; i < 4; i++) {
                 ids.add(PastStatus.parse(past.get("log,1h")).id());
             }
 
             assertThatThrownBy(() -> past.get("log,1h")).isInstanceOf(KeeperException.ThrottledOpException.class);
-            assertThatThrownBy(() -> new PastClient(client.zookeeper()).get(ids.get(0) + "/0"))
+            assertThatThrownBy(() -> asReader(client).get(ids.get(0) + "/0"))
                     .isInstanceOf(KeeperException.NoNodeException.class);
             assertThatThrownBy(() -> past.get("log,soon")).isInstanceOf(KeeperException.BadArgumentsException.class);
             for (long id : ids) {
