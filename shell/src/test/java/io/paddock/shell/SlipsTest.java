@@ -377,8 +377,8 @@ class SlipsTest {
         for (String one : flags) {
             Optional<String> alone = effect(line + " " + one);
             for (String other : flags) {
-                // A recursive listing has one name on each line anyway.
-                boolean isImplied = one.equals(other) || (one.equals("-R") && other.equals("-1"));
+                // A recursive listing has one name on each line anyway, and has no stat, as in zkCli.
+                boolean isImplied = one.equals(other) || (one.equals("-R") && other.matches("-1|-s"));
                 if (!isImplied
                         && alone.isPresent()
                         && !effect(line + " " + other).equals(plain)) {
@@ -388,6 +388,29 @@ class SlipsTest {
                 }
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ls -R /ann", "setAcl -R /ann/app world:anyone:cdrwa"})
+    void aRecursiveCommandOfZkCliAcceptsTheFlagForTheStat(String line) throws Exception {
+        assertThat(effect(line.replace("-R", "-s -R"))).isPresent().isEqualTo(effect(line));
+    }
+
+    @Test
+    void aCopyThatOverwritesAcceptsTheRootOnlyWithItsOption() throws Exception {
+        String copy = servers + root + "-copy";
+        String hosts = servers.substring(0, servers.indexOf('/'));
+        Map<String, String> before = tree();
+        for (String line : List.of("cp -r -f / " + copy, "cp -r -f /ann " + hosts, "mv -f /ann " + hosts)) {
+            assertThat(run(false, line.split(" ", -1))).as(line).isNotEqualTo(ExitStatus.DONE);
+            assertThat(printed.text()).as(line).contains("add --whole-tree");
+        }
+        assertThat(tree()).isEqualTo(before);
+        assertThat(bob.exists(root + "-copy", false)).isNull();
+
+        assertThat(run(false, "-s", servers + root + "/ann", "cp", "-r", "-f", "--whole-tree", "/", copy))
+                .isEqualTo(ExitStatus.DONE);
+        assertThat(bob.exists(root + "-copy/app/port", false)).isNotNull();
     }
 
     /** Returns the output of a line and the data that it leaves, unless it fails. */
@@ -401,7 +424,6 @@ class SlipsTest {
     @CsvSource(delimiter = '|', textBlock = """
             create --text -x /ann/new 31                        | -x cannot be combined with --text
             create -b /ann/new                                  | -b needs data
-            setAcl -R -s /ann/app world:anyone:r                | -R cannot be combined with -s
             removewatches -c -d /ann                            | -c cannot be combined with -d
             find /ann --empty -b 1                              | --empty cannot be combined with -b
             get /ann true --at 1m                               | cannot be combined with

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 /**
  * Finds an option that the rest of its line would make a command drop. The command cannot know which of the two parts
  * its user means, so such a line is an error. An option that only repeats what the line does anyway is no contradiction,
- * and neither is {@code --dry-run} in front of a complete command.
+ * and neither is {@code --dry-run} in front of a complete command. ZooKeeper documents {@code -s} with {@code -R} for
+ * {@code ls} and {@code setAcl}, so these lines work as there, and print no stat.
  *
  * <p>A command that takes the wording of its error from zkCli, or must read a file to decide, has its own check.
  */
@@ -35,11 +36,7 @@ final class Contradictions {
                 oneOf("-b", "-x", "--raw");
                 oneOf("--raw", "-s");
             }
-            case "ls", "ls2" -> oneOf("-R", "-s");
-            case "setAcl" -> {
-                oneOf("-R", "-s");
-                needs(words.has("-R"), "-R", Slips.WHOLE_TREE);
-            }
+            case "setAcl" -> needs(words.has("-R"), "-R", Slips.WHOLE_TREE);
             case "find" -> excludes("--empty", "-b", "-c");
             case "create", "set", "put" -> {
                 oneOf("-b", "-x", "--text");

@@ -71,6 +71,10 @@ public final class Place implements AutoCloseable {
         return session.isPresent() ? session.get().zooKeeper() : call.zooKeeper();
     }
 
+    String servers() {
+        return servers;
+    }
+
     public String path() {
         return path;
     }

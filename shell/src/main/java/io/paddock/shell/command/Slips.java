@@ -34,10 +34,19 @@ public final class Slips {
 
     /** Guards a command that changes a subtree against {@code /}, which is what an empty variable leaves of a path. */
     public static void checkRoot(Invocation call, String path) {
+        checkRoot(call, path, call.session().servers());
+    }
+
+    /** Does the same for a path that may be on other servers. */
+    public static void checkRoot(Invocation call, Place place) {
+        checkRoot(call, place.path(), place.servers());
+    }
+
+    private static void checkRoot(Invocation call, String path, String servers) {
         if (path.equals("/") && !call.has(WHOLE_TREE) && !call.has("--dry-run")) {
             askOrFail(
                     call,
-                    "The path / means every znode on " + call.session().servers(),
+                    "The path / means every znode on " + servers,
                     "Continue?",
                     "nothing was changed. Name a subtree, or add " + WHOLE_TREE);
         }

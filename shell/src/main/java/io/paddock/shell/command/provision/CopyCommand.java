@@ -6,6 +6,7 @@ import io.paddock.shell.command.Place;
 import io.paddock.shell.command.PlanWriter;
 import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
@@ -55,7 +56,8 @@ public final class CopyCommand implements ShellCommand {
                 .value("hosts", "the target is on these servers", "--to")
                 .argument(Syntax.PATH + " from", "the znode: a path, or HOST:PORT/path")
                 .argument(Syntax.PATH + " to", "the new path; with a trailing slash, the new parent");
-        return ProvisionOptions.exposure(isMove() ? syntax : syntax.flag("include all descendants", "-r"))
+        return Slips.wholeTree(
+                        ProvisionOptions.exposure(isMove() ? syntax : syntax.flag("include all descendants", "-r")))
                 .example(name + (isMove() ? "" : " -r") + " /app /app-old", "with the data and the ACLs")
                 .example(name + (isMove() ? "" : " -r") + " /app zk2:2181/app", "to another ensemble")
                 .example(name + (isMove() ? "" : " -r") + " zk2:2181/app /", "from another ensemble, to /app");
@@ -75,6 +77,7 @@ public final class CopyCommand implements ShellCommand {
             }
             Place to = isUnder ? named.child(ZnodePaths.name(from.path())) : named;
             refuseOverlap(from, to);
+            checkRoots(call, from, to);
             NavigableMap<String, FetchedZnode> read = read(call, from);
             List<FetchedZnode> source =
                     Subtree.original(call, read.values(), ", or give the copy an open ACL with --open");
@@ -198,6 +201,13 @@ public final class CopyCommand implements ShellCommand {
     private static void checkTarget(Invocation call, String typed) {
         String name = ZnodePaths.name(call.session().workingPath().resolve(call.argument(0)));
         DoubtfulPath.check(call, typed.endsWith("/") ? typed + name : typed);
+    }
+
+    /** Without {@code -f}, a copy only adds znodes. A move never takes the root as its source. */
+    private void checkRoots(Invocation call, Place from, Place to) {
+        if (call.has("-f") && (isMove() || call.has("-r"))) {
+            Slips.checkRoot(call, isMove() || to.path().equals("/") ? to : from);
+        }
     }
 
     private static Place target(Invocation call) {
