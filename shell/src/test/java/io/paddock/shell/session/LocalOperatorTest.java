@@ -17,13 +17,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No other program on a server's machine can make the shell send it the server's secret. Nothing here connects. */
 final class LocalOperatorTest {
-    private static final InetSocketAddress SERVER = new InetSocketAddress("127.0.0.1", 7001);
-    private static final InetSocketAddress OTHER_PORT = new InetSocketAddress("127.0.0.1", 7002);
-    private static final InetSocketAddress OTHER_HOST = new InetSocketAddress("127.0.0.2", 7001);
-    private static final InetSocketAddress OTHER_FAMILY = new InetSocketAddress("::1", 7001);
+    private static final InetSocketAddress SERVER = at("127.0.0.1", 7001);
+    private static final InetSocketAddress OTHER_PORT = at("127.0.0.1", 7002);
+    private static final InetSocketAddress OTHER_HOST = at("127.0.0.2", 7001);
+    private static final InetSocketAddress OTHER_FAMILY = at("::1", 7001);
 
     @TempDir
     private Path directory;
+
+    private static InetSocketAddress at(String ip, int port) {
+        return new InetSocketAddress(ip, port);
+    }
 
     private Path write(String name, String password, InetSocketAddress listening) throws IOException {
         return Files.writeString(
@@ -63,7 +67,7 @@ final class LocalOperatorTest {
 
     @Test
     void aServerOnAllIpv4AddressesDoesNotOwnItsPortAtAnIpv6Address() throws Exception {
-        Path file = write("real", "real", new InetSocketAddress("0.0.0.0", 7001));
+        Path file = write("real", "real", at("0.0.0.0", 7001));
 
         assertThat(logIn(file, SERVER, SERVER).credentials()).hasSize(1);
         assertThatThrownBy(() -> logIn(file, OTHER_FAMILY, OTHER_FAMILY)).hasMessageContaining("another address");
@@ -71,7 +75,7 @@ final class LocalOperatorTest {
 
     @Test
     void aServerOnAllIpv6AddressesOwnsItsPortInBothFamilies() throws Exception {
-        Path file = write("real", "real", new InetSocketAddress("::", 7001));
+        Path file = write("real", "real", at("::", 7001));
 
         assertThat(logIn(file, SERVER, SERVER).credentials()).hasSize(1);
         assertThat(logIn(file, OTHER_FAMILY, OTHER_FAMILY).credentials()).hasSize(1);
