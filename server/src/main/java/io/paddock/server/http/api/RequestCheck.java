@@ -3,6 +3,7 @@ package io.paddock.server.http.api;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.http.api.Parameter.Place;
 import io.paddock.server.http.transport.HttpRequest;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -153,7 +154,8 @@ final class RequestCheck {
         }
         String type = MediaTypes.typeOf(request.header("content-type"));
         if (operation.body().equals(ApiOperation.Body.NONE)) {
-            if (request.body().length > 0) {
+            // Clients of JSON APIs send an empty object if they have nothing to send.
+            if (!new String(request.body(), StandardCharsets.UTF_8).strip().matches("(\\{\\s*})?")) {
                 throw Failure.badRequest("this operation takes no body");
             }
         } else if (operation.body().type().equals(ApiNames.JSON)

@@ -135,7 +135,9 @@ class RequestSlipsTest {
 
         assertThat(faults).isEmpty();
         assertThat(state()).isEqualTo(before);
-        assertThat(send(withUsualHeaders(valid)).status())
+        // Clients of JSON APIs send an empty object if they have nothing to send.
+        boolean isBare = valid.method().equals("POST") && operation.body().equals(ApiOperation.Body.NONE);
+        assertThat(send(withUsualHeaders(isBare ? valid.body("{}") : valid)).status())
                 .isIn(operation.replies().statuses());
     }
 
