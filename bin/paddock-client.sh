@@ -77,7 +77,7 @@ shell_command() {
   choose_options
   # shellcheck disable=SC2034 # The caller runs it.
   SHELL_COMMAND=("$JAVA" "${JAVA_OPTIONS[@]}" -cp "$class_path")
-  if [ -n "$IGNORED_OPTIONS" ]; then
-    printf 'Warning: ignoring options that would prevent the start with Java %s: %s\n' "$JAVA_RELEASE" "$IGNORED_OPTIONS" >&2
+  if [ -n "${PADDOCK_IGNORED_JAVA:-}" ]; then
+    printf 'Warning: ignoring options that would prevent the start with Java %s: JAVA_HOME=%s\n' "$JAVA_RELEASE" "$PADDOCK_IGNORED_JAVA" >&2
   fi
 }

@@ -2,7 +2,6 @@
 # shellcheck shell=bash
 . "${BASH_SOURCE[0]%/*}/paddock-build.sh"
 . "${BASH_SOURCE[0]%/*}/paddock-options.sh"
-. "${BASH_SOURCE[0]%/*}/paddock-ordinary.sh"
 
 # Paddock's messages are English, and it recognizes the system's errors by their English texts.
 export LANGUAGE=C
@@ -55,20 +54,20 @@ reviewed_command() {
 # Fails if the server could not start. A server may still run, so this Java loads no Java agent, and only reserves the heap.
 #   check_start [CONFIG]
 check_start() {
-  local plan option agent sizes=() status=0
+  local plan option agent tested=() status=0
   plan=$(launcher check "$@") || exit
   eval "$plan"
   for option in "${START_OPTIONS[@]}"; do
     case $option in
-      -Xm[sx]*) sizes+=("$option") ;;
       -javaagent:*)
         agent=${option#*:}
         [ -r "${agent%%=*}" ] || fail "Paddock cannot start: cannot read the agent ${agent%%=*}."
         ;;
+      *) tested+=("$option") ;;
     esac
   done
   planned_command "$PADDOCK_ROOT/conf/log4j2.properties"
-  PADDOCK_LOG_LEVEL=error "${SERVER_COMMAND[@]}" ${sizes[@]+"${sizes[@]}"} -XX:TieredStopAtLevel=1 \
+  PADDOCK_LOG_LEVEL=error "${SERVER_COMMAND[@]}" "${tested[@]}" -XX:TieredStopAtLevel=1 \
     io.paddock.server.tool.CheckMain "$@" || status=$?
   # These options stay, and may open a port of the running server, so a failure of Java itself proves nothing.
   if [[ $status -eq 1 && " ${SERVER_COMMAND[*]} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" =~ \ (@|-agent|-Xrun|-XX:(Flags|VMOptionsFile)=|-Dcom.sun.management.config.file=) ]]; then
@@ -138,12 +137,6 @@ run_tool() {
     SERVER_JVMFLAGS=${SERVER_JVMFLAGS:-} JVMFLAGS=${JVMFLAGS:-} \
     env -u JAVA_TOOL_OPTIONS -u JDK_JAVA_OPTIONS "$JAVA" -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${GIVEN_OPTIONS[@]+"${GIVEN_OPTIONS[@]}"} \
     ${TOOL_OPTIONS[@]+"${TOOL_OPTIONS[@]}"} "${CLASS_PATH_OPTIONS[@]}" "io.paddock.server.tool.$class" "$@"
-}
-
-# Prints the server's data directory, or fails with its status and the reason.
-#   data_directory [--prepare LOG_DIR] [CONFIG]
-data_directory() {
-  if [[ $# -eq 1 && -n $1 ]] && read_plain_directories "$1"; then printf '%s\n' "$DATA_DIR"; else launcher data-directory "$@"; fi
 }
 
 # Sets REPORT to the next line that the server reports through descriptor 7, or fails after a second without a whole line. On a

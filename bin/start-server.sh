@@ -67,7 +67,7 @@ if [ -n "$is_check" ]; then check_start "$@"; exit; fi
 # The caller may have asked the launcher already, but perhaps without some environment files.
 if [ -n "${PADDOCK_START_PLAN:-}" ] && [ "${PADDOCK_FILES_READ:-}" = "$files_of_plan" ]; then
   eval "$PADDOCK_START_PLAN"
-elif ! plan_ordinary_start "$@"; then
+else
   plan=$(launcher start "$@")
   eval "$plan"
 fi

@@ -32,7 +32,7 @@ done
 [ -e "$ZOOCFG" ] || refuse "Unable to find config file at $ZOOCFG"
 find_java
 find_server_jar || build_server
-data_dir=$(data_directory --prepare '' "$ZOOCFG") || exit 1
+data_dir=$(launcher data-directory --prepare '' "$ZOOCFG") || exit 1
 if [ -z "$is_forced" ] && { [ -d "$data_dir/version-2" ] || [ -d "$data_dir/checkpoints" ]; }; then
   refuse "ZooKeeper data directory already exists at $data_dir (or use --force to force re-initialization)"
 fi

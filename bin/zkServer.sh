@@ -44,13 +44,14 @@ export_environment() {
 # with the log directory $1 follows, one answer of the launcher serves this script and start-server.sh.
 find_files() {
   local plan
-  if [[ $# -gt 0 && -z ${PADDOCK_FILE_FAULT:-} ]] && ! read_plain_directories "$ZOOCFG" &&
+  # The plan for a start creates the data directory.
+  if [[ $# -gt 0 && -z ${PADDOCK_FILE_FAULT:-}${ZOO_DATADIR_AUTOCREATE_DISABLE:-} ]] &&
     plan=$(export_environment && PADDOCK_LOG_DIR=${PADDOCK_LOG_DIR:-$1} launcher start "$ZOOCFG" 2>/dev/null); then
-    data_dir=$(eval "$plan" && printf '%s\n' "$DATA_DIR")
+    data_dir=$(eval "$plan" && printf '%s\n' "${DATA_DIR:?}")
     # Linux limits a variable to 128 KB.
     [ "${#plan}" -gt 30000 ] || export PADDOCK_START_PLAN=$plan
   else
-    data_dir=$(data_directory "$ZOOCFG" 2>/dev/null) || data_dir=
+    data_dir=$(launcher data-directory "$ZOOCFG" 2>/dev/null) || data_dir=
   fi
   pid_file=${ZOOPIDFILE:-$data_dir/zookeeper_server.pid}
 }

@@ -55,11 +55,7 @@ has_line() {
 
 find_java
 find_server_jar
-if read_plain_directories "$1"; then
-  folders=$(printf '%s\n' "$DATA_DIR" "${OTHER_DIRS[@]}")
-else
-  folders=$(launcher directories "$1" 2>/dev/null)
-fi
+folders=$(launcher directories "$1" 2>/dev/null)
 data=${folders%%$'\n'*}
 if has_line "$used" "$data"; then
   while IFS= read -r folder; do

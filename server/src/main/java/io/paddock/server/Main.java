@@ -9,7 +9,6 @@ import io.paddock.server.config.Notice;
 import io.paddock.server.config.ParsedConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.replica.FormatCheck.UnknownFormatException;
-import io.paddock.server.launch.LaunchMain;
 import io.paddock.server.process.LaunchNote;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.process.LogQueue;
@@ -71,21 +70,19 @@ public final class Main {
     private final LogQueue logQueue;
     private final ProcessEnd processEnd;
     private final Logger log;
-    private final FutureTask<Optional<LaunchMain.Rejection>> review;
     private final FutureTask<ParsedConfig> configuration;
     private volatile Optional<RestartLoop> loop = Optional.empty();
 
-    /** Initializes the log. Meanwhile, another thread reviews the environment and reads the configuration. */
+    /** Initializes the log. Meanwhile, another thread reads the configuration. */
     Main(String[] arguments) {
         Properties properties = System.getProperties();
         DEFAULT_PROPERTIES.forEach(properties::putIfAbsent);
-        review = new FutureTask<>(() -> LaunchMain.reviewIfAsked(arguments));
         configuration = new FutureTask<>(() -> {
             NameCache.awaitShortened(properties);
             return ConfigLoader.load(arguments, DefaultConsole.addedTo(properties, arguments));
         });
-        // These tasks must not log: Log4j would lose the line.
-        Thread reader = new Thread(() -> List.of(review, configuration).forEach(Runnable::run), "configuration");
+        // This task must not log: Log4j would lose the line.
+        Thread reader = new Thread(configuration, "configuration");
         reader.setDaemon(true);
         reader.start();
         NameCache.shorten(properties);
@@ -117,9 +114,8 @@ public final class Main {
 
     private void run(String[] arguments) {
         try {
-            resultOf(review).ifPresent(this::reject);
             logLaunch();
-            ParsedConfig parsed = resultOf(configuration);
+            ParsedConfig parsed = awaitConfiguration();
             parsed.notices().forEach(this::logNotice);
             boolean isMigrating = new TakeoverFiles(DataDirectory.of(parsed.config())).isInProgress();
             ServerConfig config = afterTakeover(parsed.config(), arguments);
@@ -158,9 +154,9 @@ public final class Main {
         return current;
     }
 
-    private static <T> T resultOf(FutureTask<T> task) throws ConfigException, InterruptedException {
+    private ParsedConfig awaitConfiguration() throws ConfigException, InterruptedException {
         try {
-            return task.get();
+            return configuration.get();
         } catch (ExecutionException failed) {
             if (failed.getCause() instanceof ConfigException wrong) {
                 throw wrong;
@@ -169,11 +165,6 @@ public final class Main {
             }
             throw (RuntimeException) failed.getCause();
         }
-    }
-
-    /** Prints only what the launcher would have printed. */
-    private void reject(LaunchMain.Rejection rejection) {
-        processEnd.halt(rejection.status(), Optional.of(rejection.text()), Optional.of(rejection.text()));
     }
 
     private void logLaunch() {

@@ -4,7 +4,6 @@ import io.paddock.server.config.ConfigEnvironment;
 import io.paddock.server.config.ConfigException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 
 /** The machine or container as the launcher sees it. No method changes it. */
 interface Host extends ConfigEnvironment.TextFiles {
@@ -36,9 +35,6 @@ interface Host extends ConfigEnvironment.TextFiles {
     int javaRelease();
 
     boolean isLinux();
-
-    /** Returns whether Java starts with these options, and with these additional variables. */
-    boolean javaAccepts(List<String> options, Map<String, String> variables) throws ConfigException;
 
     /** The ids of a user and its primary group. */
     record User(long id, long groupId) {

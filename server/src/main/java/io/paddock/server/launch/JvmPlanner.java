@@ -4,6 +4,7 @@ import io.paddock.server.config.ConfigException;
 import io.paddock.server.process.JavaCommand;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.process.NameCache;
+import io.paddock.server.process.SkippedOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,9 +37,10 @@ final class JvmPlanner {
 
     private static final Predicate<String> OPENS_PORT =
             matching(JMX + ".*\\.port=.*|-javaagent:.*|-agentlib:jdwp=.*|-Xrunjdwp:.*");
+    private static final Predicate<String> SIZE =
+            matching("-X?m[xsn][0-9].*|-XX:\\w*(HeapSize|NewSize|OldSize|RAM\\w*)=.*");
     private static final Predicate<String> TAKES_MEMORY =
-            matching("-X?m[xsn][0-9].*|-XX:\\w*(HeapSize|NewSize|OldSize|RAM\\w*)=.*"
-                    + "|-XX:\\+(AlwaysPreTouch|AggressiveHeap|UseLargePages|UseHugeTLBFS|UseSHM)");
+            SIZE.or(matching("-XX:\\+(AlwaysPreTouch|AggressiveHeap|UseLargePages|UseHugeTLBFS|UseSHM)"));
     private static final Predicate<String> WRITES_FILE =
             matching("-XX:(LogFile|ErrorFile|HeapDumpPath|StartFlightRecording)\\b.*"
                     + "|-XX:\\+(LogVMOutput|HeapDumpOnOutOfMemoryError)|-Dlog4j2?\\.configurationFile=.*");
@@ -49,16 +51,22 @@ final class JvmPlanner {
                     "(?is).*([\\s\"'\\\\#]|(pass\\w*|digest|secret|token|key|operators)=).*")
             .or(FILE_OF_OPTIONS);
 
-    /**
-     * Options without which a server may start. Properties, agents, files of options and mistyped words may restrict
-     * access, and so may a property that lacks the blank before it. Java reports those, and a heap that it cannot provide.
-     */
-    static final Predicate<String> DISPENSABLE = matching("-X.*|-verbose.*|-d32|-d64")
-            .and(FILE_OF_OPTIONS.negate())
-            .and(matching(
-                            ".*-D[a-z].*=.*|-X(bootclasspath/a:|run|X:StartFlightRecording|m[xs]).*|-XX:.*(HeapSize|RAMPercentage)=.*")
-                    .negate())
-            .or(matching("-Djava\\.(endorsed|ext)\\.dirs=.*"));
+    /** The options of Java 8 that are gone, other than those that begin with -XX. */
+    private static final Predicate<String> REMOVED = matching(
+            "-d32|-d64|-X(incgc|(no)?concgc|prof|bootclasspath(/p)?:.*)|-Djava\\.(endorsed|ext)\\.dirs=.*");
+
+    /** A property that lacks the blank before it may restrict access. */
+    private static final Predicate<String> HIDES_PROPERTY = matching("-X.*-D[a-z].*=.*");
+
+    /** Java applies each of these words or rejects it, even while it skips unknown options. */
+    private static final Predicate<String> NEVER_SKIPPED = matching("(?s)[^-].*|-D.*|-X?(m[xsn]|ss)[0-9].*"
+            + "|-X(log(:.*)?|(loggc|share|verify|bootclasspath/a):.*|run.*|check:jni|int|comp|mixed|batch|rs|debug|noclassgc)"
+            + "|-(javaagent|agentlib|agentpath):.*|-verbose(:(gc|class|jni|module))?|-(server|client|showversion|noverify)"
+            + "|-([ed]s?a|(en|dis)able(system)?assertions)(:.*)?"
+            + "|--(add-(opens|exports|reads|modules)|enable-(preview|native-access)|illegal-access)(=.*)?");
+
+    private static final Predicate<String> TUNING =
+            matching("(?s)-XX:[+-]?\\w+([=:].*)?").and(HIDES_PROPERTY.negate());
 
     private static final int AOT_RELEASE = 25;
 
@@ -200,20 +208,42 @@ final class JvmPlanner {
         return options;
     }
 
-    /** Leaves out the options for tuning and logging that this Java rejects, such as those of Java 8. */
+    /** Leaves out the options that Java is known to reject even while it skips unknown ones. */
     private List<String> usable(List<String> given) throws ConfigException {
         readOptionsFile(given);
-        List<String> dispensable = given.stream().filter(DISPENSABLE).toList();
-        // If Java fails without them too, they are not the cause.
-        boolean keepsAll = dispensable.isEmpty() || javaAccepts(dispensable) || !javaAccepts(List.of());
         List<String> kept = new ArrayList<>();
         for (String option : given) {
-            kept.add(option);
-            if (DISPENSABLE.test(option) && !(canWriteLog(option) && (keepsAll || javaAccepts(kept)))) {
-                ignored.add(kept.remove(kept.size() - 1));
+            if (HIDES_PROPERTY.test(option) || (!REMOVED.test(option) && canWriteLog(option))) {
+                kept.add(option);
+            } else {
+                ignored.add(option);
             }
         }
         return kept;
+    }
+
+    /**
+     * Java would skip every word that it does not know, such as a mistyped agent or heap size, but the server can name
+     * only the skipped -XX options. So any other unfamiliar word leaves Java strict.
+     */
+    private static boolean maySkipUnknown(List<String> options) {
+        return options.stream().anyMatch(TUNING) && options.stream().allMatch(TUNING.or(NEVER_SKIPPED));
+    }
+
+    /**
+     * Returns those options of a start that a check lacks next to the running server, in a form that takes no memory and
+     * opens no log. Java then rejects the same mistakes. The script only looks for the files of the agents.
+     */
+    static List<String> forCheck(List<String> start) {
+        List<String> options = new ArrayList<>();
+        options.add(start.contains(SkippedOptions.FLAG) ? SkippedOptions.FLAG : SkippedOptions.FLAG.replace('+', '-'));
+        start.stream()
+                .filter(option -> option.startsWith("-Xlog:") && logFile(option).isPresent())
+                .map(option -> option.replaceFirst("^(-Xlog:[^:]*):(?:\"[^\"]*\"|[^:])*(:[^:]*)?.*", "$1:stdout$2"))
+                .forEach(options::add);
+        options.add("-Xlog:disable");
+        start.stream().filter(SIZE.or(matching("-Xm[sx].*|-javaagent:.*"))).forEach(options::add);
+        return Heap.onlyReserved(options);
     }
 
     private void readOptionsFile(List<String> given) throws ConfigException {
@@ -233,16 +263,6 @@ final class JvmPlanner {
                 .filter(option -> host.isLinux() || !LINUX_ONLY.test(option))
                 .filter(option -> host.javaRelease() < RELEASE_WITHOUT_SAMPLING || !SAMPLING.test(option))
                 .forEach(fromFile::add);
-    }
-
-    /** Tries the dispensable options, without opening a log file that a running server may be using. */
-    private boolean javaAccepts(List<String> given) throws ConfigException {
-        List<String> options = defaults(given);
-        given.stream()
-                .filter(option -> DISPENSABLE.test(option) && !option.startsWith("-Xloggc:"))
-                .map(option -> option.replaceFirst("^(-Xlog:[^:]*):.*", "$1"))
-                .forEach(options::add);
-        return host.javaAccepts(options, implicit);
     }
 
     private boolean canWriteLog(String option) throws ConfigException {
@@ -288,6 +308,9 @@ final class JvmPlanner {
             throws ConfigException {
         List<String> defaults = defaults(given);
         defaults.addAll(0, leading);
+        if (maySkipUnknown(withImplicit(given))) {
+            defaults.add(SkippedOptions.FLAG);
+        }
         if (environment.has("PADDOCK_IGNORED_JAVA")) {
             ignored.add(0, "JAVA_HOME=" + environment.get("PADDOCK_IGNORED_JAVA"));
         }

@@ -6,7 +6,6 @@ import io.paddock.server.config.HostPort;
 import io.paddock.server.config.JmxReview;
 import io.paddock.server.config.ProbeAddress;
 import io.paddock.server.process.JavaCommand;
-import io.paddock.server.process.Launcher;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.DirectoryCheck;
@@ -16,13 +15,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * Answers the scripts where an option may have to be dropped or translated, or a configuration is not plain. It takes the
- * server's system properties from the environment. Errors in other settings do not matter here: the server reports them.
+ * Plans every start, and answers the scripts' other questions. It takes the server's system properties from the
+ * environment. Errors in other settings do not matter here: the server reports them.
  *
  * <ul>
  *   <li>{@code data-directory [--prepare LOG_DIRECTORY] [CONFIG]} prints the data directory. With {@code --prepare} it
@@ -63,30 +61,19 @@ public final class LaunchMain {
         return new Environment(System.getenv(), new LocalHost()).systemProperties();
     }
 
-    /**
-     * Does the checks of {@code start} in a server that the script has started without asking. Their findings become
-     * system properties.
-     */
-    public static Optional<Rejection> reviewIfAsked(String[] config) {
-        try {
-            if (Boolean.getBoolean(Launcher.PREFIX + "review")) {
-                List<String> reports = new LaunchMain(System.getenv(), System.err).review(config);
-                System.getProperties().putAll(JavaCommand.of(reports).properties());
-            }
-            return Optional.empty();
-        } catch (ConfigException | IOException failed) {
-            return Optional.of(Rejection.of(failed, ""));
-        }
-    }
-
     static int run(String[] arguments, Map<String, String> variables, PrintStream out, PrintStream err) {
         try {
             out.println(new LaunchMain(variables, err).answer(arguments[0], after(1, arguments)));
             return 0;
-        } catch (ConfigException | InvalidVariableException | IOException failed) {
-            Rejection rejection = Rejection.of(failed, arguments[0].equals("container") ? CANNOT_START : "");
-            err.println(rejection.text());
-            return rejection.status();
+        } catch (ConfigException wrong) {
+            err.println((arguments[0].equals("container") ? CANNOT_START : "") + wrong.getMessage());
+            return ConfigException.EXIT_STATUS;
+        } catch (InvalidVariableException wrong) {
+            err.println(wrong.getMessage());
+            return 1;
+        } catch (IOException failed) {
+            err.println(CANNOT_START + SystemErrors.explain(failed));
+            return 1;
         }
     }
 
@@ -126,9 +113,12 @@ public final class LaunchMain {
         };
     }
 
+    /** It reports a wrong configuration first, and a rejected start creates no directory. */
     private JvmPlan start(String[] config) throws ConfigException, InvalidVariableException, IOException {
-        List<String> reports = review(config);
-        return jvm().plan(dataDirectory(config)).withReports(reports);
+        Path dataDir = dataDirectory(config);
+        List<String> reports = LaunchReview.run(environment, host, List.of(config));
+        prepare(environment.get("PADDOCK_LOG_DIR"), config);
+        return jvm().plan(dataDir).withReports(reports);
     }
 
     /** The JVM of the check gets no port for JMX, so it cannot review the settings of that port. */
@@ -137,15 +127,7 @@ public final class LaunchMain {
         new JmxReview(command.properties()).run();
         new JmxFiles(command.properties()).check();
         environment.set("PADDOCK_NEXT_TO_ZOOKEEPER", "yes");
-        return jvm().plan().assignments().array("START_OPTIONS", Heap.onlyReserved(start.options()));
-    }
-
-    /** It reports a wrong configuration first, and a rejected start creates no directory. */
-    private List<String> review(String[] config) throws ConfigException, IOException {
-        dataDirectory(config);
-        List<String> reports = LaunchReview.run(environment, host, List.of(config));
-        prepare(environment.get("PADDOCK_LOG_DIR"), config);
-        return reports;
+        return jvm().plan().assignments().array("START_OPTIONS", JvmPlanner.forCheck(start.options()));
     }
 
     private JvmPlan plan(String[] arguments) throws ConfigException, InvalidVariableException {
@@ -175,19 +157,5 @@ public final class LaunchMain {
     private static String text(ProbeAddress probe) {
         HostPort address = probe.address();
         return (address.isAnyHost() ? "localhost" : address.host()) + " " + address.port() + " " + probe.isTls();
-    }
-
-    /** The exit status of a start that cannot go on, and its whole output. */
-    public record Rejection(int status, String text) {
-        private static Rejection of(Exception failed, String prefix) {
-            if (failed instanceof ConfigException) {
-                return new Rejection(ConfigException.EXIT_STATUS, prefix + failed.getMessage());
-            }
-            return new Rejection(
-                    1,
-                    failed instanceof IOException
-                            ? CANNOT_START + SystemErrors.explain(failed)
-                            : String.valueOf(failed.getMessage()));
-        }
     }
 }

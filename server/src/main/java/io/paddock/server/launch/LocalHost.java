@@ -10,9 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -143,23 +141,6 @@ final class LocalHost implements Host {
     @Override
     public boolean isLinux() {
         return System.getProperty("os.name").equals("Linux");
-    }
-
-    @Override
-    public boolean javaAccepts(List<String> options, Map<String, String> variables) throws ConfigException {
-        List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java"));
-        command.addAll(options);
-        command.addAll(List.of("-XX:-AlwaysPreTouch", "-version"));
-        ProcessBuilder java =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
-        java.environment().putAll(variables);
-        try {
-            Process process = java.start();
-            process.getOutputStream().close();
-            return process.onExit().join().exitValue() == 0;
-        } catch (IOException failed) {
-            throw new ConfigException("cannot try the JVM options: " + SystemErrors.explain(failed));
-        }
     }
 
     private static ConfigException unreadable(Path path, IOException failed) {

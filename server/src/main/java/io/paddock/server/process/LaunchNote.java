@@ -1,6 +1,7 @@
 package io.paddock.server.process;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The findings of the scripts and the launcher, in the order of the log. Each note arrives in a system property. */
 public enum LaunchNote {
@@ -34,7 +35,11 @@ public enum LaunchNote {
 
     /** Returns the options, files or variables that this note is about, if this process has the note. */
     public Optional<String> value() {
-        return Optional.ofNullable(System.getProperty(property));
+        Optional<String> reported = Optional.ofNullable(System.getProperty(property));
+        return this == IGNORED
+                ? Stream.concat(reported.stream(), SkippedOptions.ofThisProcess().stream())
+                        .reduce((first, second) -> first + " " + second)
+                : reported;
     }
 
     /** Returns the line for the log, if this process has the note. */

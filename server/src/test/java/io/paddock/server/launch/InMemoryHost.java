@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A container with the files, mounts and variables of a test. Its Java rejects the collector of Java 8. */
+/** A container with the files, mounts and variables of a test. */
 final class InMemoryHost implements Host {
     private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
     private static final Map<String, String> SOURCES = Map.of(
@@ -175,10 +175,5 @@ final class InMemoryHost implements Host {
     @Override
     public boolean isLinux() {
         return isLinux;
-    }
-
-    @Override
-    public boolean javaAccepts(List<String> options, Map<String, String> implicit) {
-        return !options.contains("-XX:+UseConcMarkSweepGC");
     }
 }

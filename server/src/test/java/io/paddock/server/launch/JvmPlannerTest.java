@@ -2,6 +2,7 @@ package io.paddock.server.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.server.process.SkippedOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,13 +74,35 @@ final class JvmPlannerTest {
     }
 
     @Test
-    void anOrdinaryStartLeavesOutOnlyTheOptionsThatJavaRejects() throws Exception {
-        JvmPlan plan = host.with("JVMFLAGS=-Xms2g~-XX:+UseConcMarkSweepGC~-Xloggc:gc.log")
+    void aStartLeavesOutOnlyTheOptionsThatJavaCannotSkip() throws Exception {
+        JvmPlan plan = host.with("JVMFLAGS=-Xms2g~-XX:+UseConcMarkSweepGC~-Xloggc:gc.log~-Xincgc")
                 .jvmPlan();
 
-        assertThat(plan.defaults()).startsWith("-Xmx2g");
-        assertThat(plan.given()).containsExactly("-Xms2g", "-Xloggc:gc.log");
-        assertThat(plan.reports()).containsExactly("-Dpaddock.launcher.ignored=-XX:+UseConcMarkSweepGC");
+        assertThat(plan.defaults()).startsWith("-Xmx2g").endsWith(SkippedOptions.FLAG);
+        assertThat(plan.given()).containsExactly("-Xms2g", "-XX:+UseConcMarkSweepGC", "-Xloggc:gc.log");
+        assertThat(plan.reports()).containsExactly("-Dpaddock.launcher.ignored=-Xincgc");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | -Da=b -Xmx1g -Xmn8m -Xss1m -Xlog:gc*:file=gc.log -verbose:gc -server -ea -d64 -XX:MaxPermSize=64m
+            true  | -javaagent:a.jar -agentlib:jdwp=a --add-opens=a/b=c --add-opens a/b=c -XX:StartFlightRecording:name=a
+            false | -XMx1g -xmx1g -Xmz1g -Xm1g --Xmx1g -XXMaxHeapSize=1g -javagent:a.jar --add-open=a/b=c
+            false | -dzookeeper.skipACL=no -XX:+UseG1GC-Dzookeeper.a=b -XX:PermSize=1m-Dzookeeper.a=b
+            """)
+    void javaSkipsUnknownOptionsOnlyIfTheServerCanNameThem(boolean skips, String words) throws Exception {
+        for (String word : words.split(" ", -1)) {
+            for (String place : List.of("JVMFLAGS=" + word, "JAVA_TOOL_OPTIONS=" + word, "JVMFLAGS=@options")) {
+                InMemoryHost machine = new InMemoryHost().with("SERVER_JVMFLAGS=-XX:+UseParNewGC " + place);
+                machine.file("/data/options", word);
+                // The planner leaves options out only of the command line.
+                boolean isHidden = word.equals("-d64") && !place.equals("JVMFLAGS=-d64");
+
+                assertThat(machine.jvmPlan().defaults().contains(SkippedOptions.FLAG))
+                        .as("%s with %s", word, place)
+                        .isEqualTo(skips && !isHidden);
+            }
+        }
     }
 
     @ParameterizedTest
@@ -92,7 +115,7 @@ final class JvmPlannerTest {
     void fewCpusGetTheirOwnOptions(int cpus, String option, boolean isSmall) throws Exception {
         JvmPlan plan = host.withCpus(cpus).with("JVMFLAGS=" + option).jvmPlan();
 
-        assertThat(plan.defaults()).endsWith(isSmall ? "-XX:MaxInlineLevel=5" : "-XX:+UseParallelGC");
+        assertThat(plan.defaults()).filteredOn(given -> !given.equals(SkippedOptions.FLAG)).endsWith(isSmall ? "-XX:MaxInlineLevel=5" : "-XX:+UseParallelGC");
     }
 
     @ParameterizedTest
@@ -115,7 +138,7 @@ final class JvmPlannerTest {
     void theOperatorsTenuringReplacesTheDefault(String variable) throws Exception {
         host.file("/paddock/conf/jvm.options", "-XX:InitialTenuringThreshold=1");
 
-        assertThat(host.with(variable).jvmPlan().defaults()).containsExactly("-Xmx1g", "-Xms64m");
+        assertThat(host.with(variable).jvmPlan().defaults()).containsExactly("-Xmx1g", "-Xms64m", SkippedOptions.FLAG);
     }
 
     @ParameterizedTest

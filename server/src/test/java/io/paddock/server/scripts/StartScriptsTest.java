@@ -261,7 +261,7 @@ class StartScriptsTest {
     @Test
     void theScriptsThemselvesDoNotOpenThePortForJmx() throws Exception {
         Installation.Outcome command = installation.call(
-                "SERVER_JVMFLAGS='-Dcom.sun.management.jmxremote.port=1 -Done=more'; JAVA=echo; run_tool RecoverMain; data_directory");
+                "SERVER_JVMFLAGS='-Dcom.sun.management.jmxremote.port=1 -Done=more'; JAVA=echo; run_tool RecoverMain; launcher data-directory");
 
         assertThat(command.text()).contains("-Done=more").doesNotContain("jmxremote");
     }

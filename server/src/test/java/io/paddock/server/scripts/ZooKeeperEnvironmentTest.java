@@ -259,11 +259,9 @@ class ZooKeeperEnvironmentTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "-XX:+UseConcMarkSweepGC -XX:+UseParNewGC -Xmn8m    | -XX:+UseParallelGC | -XX:+UseConcMarkSweepGC -XX:+UseParNewGC",
-                "-XX:+UseG1GC -XX:+UseSerialGC -d64                 | -XX:+UseG1GC,      | -XX:+UseSerialGC -d64",
-                "-Xloggc:gc.log -XX:+PrintGCDateStamps              | -Xloggc:gc.log     | -XX:+PrintGCDateStamps",
+                "-XX:+UseConcMarkSweepGC -XX:+UseParNewGC -Xincgc -Xmn8m | -XX:+UseParallelGC | -Xincgc",
+                "-Xloggc:gc.log -XX:+PrintGCDateStamps -d64 | -Xloggc:gc.log | -d64",
                 "-Xlog:gc*:file=/no/gc.log:time -Djava.ext.dirs=lib -Xms80m | [-Xmx80m | -Xlog:gc*:file=/no/gc.log:time -Djava.ext.dirs=lib",
-                "-XX:+UseFastAccessorMethods -XX:+DisableExplicitGC | -XX:+UseParallelGC | -XX:+UseFastAccessorMethods",
             })
     void anOptionThatJavaRefusesIsLeftOutAndNamed(String options, String used, String ignored) throws Exception {
         write("java.env", "PADDOCK_HEAP=64m; SERVER_JVMFLAGS='" + options + "'");
@@ -278,10 +276,12 @@ class ZooKeeperEnvironmentTest {
     @CsvSource({
         "-XX:+UseG1GC-Dzookeeper.sessionRequireClientSASLAuth=true",
         "Dzookeeper.skipACL=no",
+        "-javagent:a.jar",
+        "-XMx2g",
         "-javaagent:missing.jar"
     })
-    void aMistakeInAnOptionThatMayRestrictAccessStopsTheStart(String option) throws Exception {
-        write("java.env", "SERVER_JVMFLAGS=" + option);
+    void aMistakeInTheHeapOrInAnOptionThatMayRestrictAccessStopsTheStart(String option) throws Exception {
+        write("java.env", "SERVER_JVMFLAGS='-XX:+UseG1GC " + option + "'");
 
         assertThat(run("start-server.sh", config.toString()).status()).isNotZero();
     }

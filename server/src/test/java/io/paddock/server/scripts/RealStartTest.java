@@ -17,11 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scripts with a real server, and with a Java that notes each main class that they start. */
 @EnabledOnOs(OS.LINUX)
 @Tag("long")
-class OrdinaryStartTest {
+class RealStartTest {
     private static final String JAVA = """
             #!/bin/sh
             for word; do case $word in io.paddock.*) echo "${word##*.}" >>started ;; esac; done
@@ -30,6 +32,7 @@ class OrdinaryStartTest {
     private static final String SERVER = "QuorumPeerMain";
     private static final String LAUNCHER = "LaunchMain";
     private static final String DAEMON = "\"$bin/start-server.sh\" --daemon zoo.cfg";
+    private static final String CHECK = "\"$bin/start-server.sh\" --check zoo.cfg";
 
     @TempDir
     private Path directory;
@@ -63,41 +66,51 @@ class OrdinaryStartTest {
     }
 
     @Test
-    void anOrdinaryStartRunsOneJvmWhichNamesTheVariablesWithoutEffect() throws Exception {
-        Installation.Outcome started = run("LOG_DIR=logs SERVER_JVMFLAGS='-Xmx100m -Dzookeeper.maxCnxns=7 -server -ea"
-                + " -Xss512k -XX:+UseG1GC -XX:MaxGCPauseMillis=1 -XX:TieredStopAtLevel=1 -XX:HeapDumpPath=dump"
-                + " -XX:+AlwaysPreTouch -XX:+DisableExplicitGC -XX:+ExplicitGCInvokesConcurrent"
-                + " -XX:+HeapDumpOnOutOfMemoryError -XX:-CrashOnOutOfMemoryError -XX:+UseStringDeduplication' "
+    void aStartRunsTheLauncherAndAServerThatNamesWhatHasNoEffect() throws Exception {
+        Installation.Outcome started = run("LOG_DIR=logs SERVER_JVMFLAGS='-Xmx100m -d64 -XX:+UseConcMarkSweepGC"
+                + " -XX:MaxHeapSze=2g -XX:TieredStopAtLevel=1 -XX:MaxRAMPercentage=50 -XX:HeapDumpPath=dump"
+                + " -XX:+UnlockExperimentalVMOptions -XX:G1NewSizePercent=20' "
                 + DAEMON);
 
         assertThat(started.status()).as(started.text()).isZero();
-        assertThat(started.text()).containsPattern("Warning: these have no effect with this launcher .*: LOG_DIR\n");
-        assertThat(mainClasses()).containsExactly(SERVER);
-    }
-
-    @Test
-    void theServerRejectsAVariableAsTheLauncherDoes() throws Exception {
-        Installation.Outcome ofLauncher = run("ZOO_ENABLE_AUTH=yes " + DAEMON);
-        Files.createDirectories(data.resolve("checkpoints"));
-
-        Installation.Outcome inForeground = run("ZOO_ENABLE_AUTH=yes \"$bin/start-server.sh\" zoo.cfg");
-        Installation.Outcome asDaemon = run("ZOO_ENABLE_AUTH=yes " + DAEMON);
-
-        assertThat(ofLauncher.status()).isEqualTo(2);
-        assertThat(List.of(inForeground, asDaemon)).containsOnly(ofLauncher);
-        assertThat(mainClasses()).containsExactly(LAUNCHER, SERVER, SERVER);
-    }
-
-    @Test
-    void theServerRejectsADirectoryAsTheLauncherDoes() throws Exception {
-        Files.createSymbolicLink(Files.createDirectory(data).resolve("raft"), directory.resolve("unmounted"));
-
-        Installation.Outcome ofLauncher = run("CLASSPATH=a.jar " + DAEMON);
-        Installation.Outcome ofServer = run(DAEMON);
-
-        assertThat(ofLauncher.text()).startsWith("Paddock cannot start: ");
-        assertThat(ofServer).isEqualTo(ofLauncher);
+        assertThat(started.text())
+                .containsPattern("Warning: these have no effect with this launcher .*: LOG_DIR\n")
+                .contains("Warning: ignoring options that", ": -d64 -XX:+UseConcMarkSweepGC -XX:MaxHeapSze=2g\n");
         assertThat(mainClasses()).containsExactly(LAUNCHER, SERVER);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            -Xmn1gb                     | -Xmn1gb
+            -XX:MaxRAMPercentage=150    | MaxRAMPercentage
+            -XMx2g                      | -XMx2g
+            -Xlog:gcc:file=gc.log       | gcc
+            -Xlog:gc:file=gc.log:tme    | tme
+            -XX:+UseG1GC -XX:+UseSerialGC | collectors
+            """)
+    void aCheckFailsWithOptionsThatWouldPreventTheStart(String options, String reason) throws Exception {
+        Installation.Outcome checked = run("SERVER_JVMFLAGS='-XX:+DisableExplicitGC " + options + "' " + CHECK);
+
+        assertThat(checked.status()).as(checked.text()).isEqualTo(1);
+        assertThat(checked.text()).contains(reason);
+    }
+
+    @Test
+    void aCheckAcceptsOldOptionsAndOpensNoLog() throws Exception {
+        Installation.Outcome checked = run("SERVER_JVMFLAGS='-XX:+UseConcMarkSweepGC -Xms300m -Xmx300m -Xmn200m"
+                + " -Xlog:gc*:file=gc.log:time:filecount=2,filesize=1m' " + CHECK);
+
+        assertThat(checked).isEqualTo(new Installation.Outcome(0, ""));
+        assertThat(directory.resolve("gc.log")).doesNotExist();
+    }
+
+    @Test
+    void zkServerCreatesNoDataDirectoryIfThatIsDisabled() throws Exception {
+        Installation.Outcome refused =
+                run("ZOO_DATADIR_AUTOCREATE_DISABLE=1 \"$bin/zkServer.sh\" --config \"$PWD\" start");
+
+        assertThat(refused.text()).contains("data directory is missing at " + data);
+        assertThat(data).doesNotExist();
     }
 
     @Test
@@ -115,7 +128,7 @@ class OrdinaryStartTest {
         }
     }
 
-    /** The running server has the JMX port during the check. Only the launcher reads a file that was saved on Windows. */
+    /** The running server has the JMX port during the check. */
     @Test
     void zkServerAsksOnceForAStartAndRestartsAServerWithJmxAndJaas() throws Exception {
         configure(FreePorts.next(), "\r\n");
