@@ -78,7 +78,7 @@ check_start() {
 
 # Like server_command, for a caller that has evaluated the launcher's plan. It adds the paths of this installation.
 planned_command() {
-  local origin=inherited names=$PADDOCK_ROOT/conf/io.paddock.server.Main+io.paddock.server.QuorumPeerMain
+  local origin=inherited
   cache_options "$(server_archive)" "$(server_class_path)" "${JVM_TAKES_AOT_CACHE:-}"
   SERVER_COMMAND=("$JAVA" ${JVM_DEFAULTS[@]+"${JVM_DEFAULTS[@]}"} "${CACHE_OPTIONS[@]}")
   if [ -d "$(library_directory)" ]; then SERVER_COMMAND+=("-Djava.library.path=$(library_directory)"); fi
@@ -89,7 +89,6 @@ planned_command() {
     # zookeeper-server-stop.sh finds its servers by these.
     SERVER_COMMAND+=("-Dpaddock.launcher.root=$PADDOCK_ROOT" ${PADDOCK_LAUNCH_CALLED_IN:+"-Dpaddock.launcher.calledIn=$PADDOCK_LAUNCH_CALLED_IN"})
     SERVER_COMMAND+=(${JVM_LABELS[@]+"${JVM_LABELS[@]}"})
-    if [[ ${MAIN_CLASS:-} == *.QuorumPeerMain && -r $names ]]; then SERVER_COMMAND+=("@$names"); fi
   fi
   SERVER_COMMAND+=(${JVM_GIVEN[@]+"${JVM_GIVEN[@]}"})
 

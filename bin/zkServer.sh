@@ -195,8 +195,7 @@ print_command() {
   export_environment
   check_environment
   server_command "$PADDOCK_ROOT/conf/log4j2.properties" "$data_dir" "${ZOO_LOG_DIR:-$data_dir}" "$ZOOCFG"
-  # Callers split this line at blanks, so the label with the former main class gets none.
-  printf '%q ' "${SERVER_COMMAND[@]/QuorumPeerMain io.paddock/QuorumPeerMain,io.paddock}" "${MAIN_CLASS:?}"
+  printf '%q ' "${SERVER_COMMAND[@]}" "${MAIN_CLASS:?}"
   printf '%q' "$ZOOCFG"
   if [ -n "$CLASS_PATH_TEXT" ]; then printf ' 6<<<%q' "$CLASS_PATH_TEXT"; fi
   echo

@@ -27,9 +27,9 @@ record JvmPlan(
         String classPath,
         boolean isAlone) {
 
-    /** Scripts look for these names. Up to 0.5.0, {@code zkServer.sh} stops only a process that has the last between blanks. */
-    private static final String OTHER_NAMES =
-            "-Dpaddock.launcher.replaces=org.apache.zookeeper.server.quorum.QuorumPeerMain io.paddock.server.Main";
+    /** Scripts look for this name among the arguments of a process. */
+    private static final String ZOOKEEPERS_NAME =
+            "-Dpaddock.launcher.replaces=org.apache.zookeeper.server.quorum.QuorumPeerMain";
 
     /** Adds the properties of a {@link LaunchReview}. */
     JvmPlan withReports(List<String> further) {
@@ -50,7 +50,7 @@ record JvmPlan(
                 .array("JVM_REPORTS", reports)
                 .set("EXTRA_CLASS_PATH", classPath)
                 .set("MAIN_CLASS", isAlone ? "io.paddock.server.QuorumPeerMain" : "io.paddock.server.Main")
-                .array("JVM_LABELS", isAlone ? List.of(OTHER_NAMES) : List.of())
+                .array("JVM_LABELS", isAlone ? List.of(ZOOKEEPERS_NAME) : List.of())
                 .export(variables);
     }
 }

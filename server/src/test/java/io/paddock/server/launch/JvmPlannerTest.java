@@ -186,7 +186,7 @@ final class JvmPlannerTest {
         String alone = host.jvmPlan().assignments().toString();
         String migrating = host.with("/data/takeover").jvmPlan().assignments().toString();
 
-        assertThat(alone).contains("MAIN_CLASS='io.paddock.server.QuorumPeerMain'", "io.paddock.server.Main");
+        assertThat(alone).contains("MAIN_CLASS='io.paddock.server.QuorumPeerMain'", "org.apache.zookeeper.server.quorum.QuorumPeerMain");
         assertThat(migrating).doesNotContainIgnoringCase("QuorumPeerMain");
     }
 

@@ -362,9 +362,6 @@ class StartScriptsTest {
                 config.toString());
 
         assertThat(printed.text()).contains("audit.enable=true").doesNotContain("type=JKS", "kafka.jks");
-        assertThat(printed.text().split("\\s+", -1))
-                .as("a caller that splits the line would take this for the main class")
-                .doesNotContain("io.paddock.server.Main");
     }
 
     /** After a start with sudo or a rotation of logs, they belong to root. Even root cannot write through these links. */

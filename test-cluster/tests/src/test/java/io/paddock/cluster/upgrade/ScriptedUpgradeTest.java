@@ -115,14 +115,12 @@ final class ScriptedUpgradeTest {
     }
 
     @Test
-    void aServerHasBothReleasedNamesAndOutlivesARestartThatCannotSucceed() throws Exception {
+    void aServerHasZooKeepersNameAndOutlivesARestartThatCannotSucceed() throws Exception {
         Path home = current.resolve(HOME);
         succeed(script(home, "zkServer.sh", "start"));
         long pid = pid();
 
-        for (String name : List.of("io.paddock.server.Main", "io.paddock.server.QuorumPeerMain")) {
-            assertThat(processesCalled(name)).as(name).contains(Long.toString(pid));
-        }
+        assertThat(processesCalled("io.paddock.server.QuorumPeerMain")).contains(Long.toString(pid));
 
         Map<String, String> mistakes = Map.of(
                 "tickTime=soon", "",
