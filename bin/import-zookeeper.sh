@@ -6,14 +6,14 @@
 # that was stopped last. Start that one first, and then the others without data (docs/operate/migrate.md).
 # All sessions end; migrate.sh keeps them.
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
 case ${1:-} in --help | -h) print_usage import-zookeeper.sh; exit 0 ;; esac
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
 
 case ${1:-} in
   -*) print_usage import-zookeeper.sh; exit 2 ;;
 esac
-. "$PADDOCK_ROOT/bin/paddock-java-env.sh" "${1:-}"
+. "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "${1:-}"
 check_environment
 find_java
 build_server

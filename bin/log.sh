@@ -5,8 +5,8 @@
 # It needs room for a copy of the store in TMPDIR. For a running server, use the shell's command 'log' (docs/operate/past.md).
 # Exit status: 1 if the files cannot be read, 2 for wrong arguments or settings.
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
 
 config=
 for argument in "$@"; do
@@ -15,7 +15,7 @@ for argument in "$@"; do
     *.cfg | *.properties) config=$argument ;;
   esac
 done
-. "$PADDOCK_ROOT/bin/paddock-java-env.sh" "$config"
+. "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "$config"
 check_environment
 find_java
 find_server_jar || build_server

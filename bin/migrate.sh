@@ -22,8 +22,8 @@
 set -euo pipefail
 # Java passes these to the other scripts, which run ZooKeeper's environment files themselves.
 PADDOCK_CALLER_VARIABLES=$(export -p)
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
 
 config=
 previous=
@@ -40,7 +40,7 @@ for argument in "$@"; do
 done
 
 become_step() {
-  . "$PADDOCK_ROOT/bin/paddock-java-env.sh" "$config"
+  . "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "$config"
   check_environment
   find_java
   build_server

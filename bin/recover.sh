@@ -8,8 +8,8 @@
 # --yes: does not ask for confirmation.
 # Exit status: 0 after a report or a recovery, 1 if it fails or rejects the order, 2 for wrong arguments or settings.
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
 
 config=
 previous=
@@ -21,7 +21,7 @@ for argument in "$@"; do
   esac
   previous=$argument
 done
-. "$PADDOCK_ROOT/bin/paddock-java-env.sh" "$config"
+. "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "$config"
 check_environment
 find_java
 find_server_jar || build_server

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # The shell. bin/shell.sh --help explains its use.
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-client.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
+. "$PADDOCK_ROOT/libexec/paddock-client.sh"
 
 find_java
 build_shell

@@ -5,9 +5,9 @@
 # number of servers and the data, and starts only the servers that are down. Remove ./data/ensemble for a new ensemble.
 # Each serves the web console, on the ports 8080, 8081, ...
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
 case ${1:-} in --help | -h) print_usage start-ensemble.sh; exit 0 ;; esac
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
 
 home=$PWD/data/ensemble
 mkdir -p "$home"

@@ -18,9 +18,9 @@
 # CONFIG or in ZOOCFGDIR may set these variables, and those of ZooKeeper. Of KAFKA_OPTS and Kafka's other variables, only
 # settings and security properties count.
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
-. "$PADDOCK_ROOT/bin/paddock-client.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
+. "$PADDOCK_ROOT/libexec/paddock-client.sh"
 
 is_daemon=
 is_service=
@@ -52,7 +52,7 @@ if [ -n "$is_service" ] && { [ -n "$is_daemon" ] || [ -z "${NOTIFY_SOCKET:-}" ];
 fi
 
 files_of_plan=${PADDOCK_FILES_READ:-}
-. "$PADDOCK_ROOT/bin/paddock-java-env.sh" "${arguments[0]:-}"
+. "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "${arguments[0]:-}"
 set -- ${arguments[@]+"${arguments[@]}"}
 if [ -n "$is_daemon$is_service$is_check" ]; then PADDOCK_LOG_DIR=${PADDOCK_LOG_DIR:-${ZOO_LOG_DIR:-}}; fi
 check_environment
@@ -62,7 +62,7 @@ if [ -n "$is_version" ]; then
   exec "$JAVA" -cp "$(server_class_path)" io.paddock.server.Main --version
 fi
 build_server
-if [ -n "$is_preparation" ]; then exec "$PADDOCK_ROOT/bin/paddock-train.sh" --now "$JAVA" shell server; fi
+if [ -n "$is_preparation" ]; then exec "$PADDOCK_ROOT/libexec/paddock-train.sh" --now "$JAVA" shell server; fi
 if [ -n "$is_check" ]; then check_start "$@"; exit; fi
 # The caller may have asked the launcher already, but perhaps without some environment files.
 if [ -n "${PADDOCK_START_PLAN:-}" ] && [ "${PADDOCK_FILES_READ:-}" = "$files_of_plan" ]; then

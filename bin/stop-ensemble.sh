@@ -2,7 +2,7 @@
 # Stops the servers that start-ensemble.sh started from this directory. Their data stays.
 #   stop-ensemble.sh
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
 case ${1:-} in --help | -h) print_usage stop-ensemble.sh; exit 0 ;; esac
 
 home=$PWD/data/ensemble

@@ -3,10 +3,10 @@
 #   stop-server.sh [CONFIG]
 # PADDOCK_STOP_SECONDS (60) is how long it may take.
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
 case ${1:-} in --help | -h) print_usage stop-server.sh; exit 0 ;; esac
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
-. "$PADDOCK_ROOT/bin/paddock-java-env.sh" "${1:-}"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
+. "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "${1:-}"
 
 stop_seconds=${PADDOCK_STOP_SECONDS:-60}
 require_number PADDOCK_STOP_SECONDS "$stop_seconds"

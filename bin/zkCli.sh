@@ -8,7 +8,7 @@
 set +o posix
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/zkEnv.sh"
 set -euo pipefail
-. "$PADDOCK_ROOT/bin/paddock-client.sh"
+. "$PADDOCK_ROOT/libexec/paddock-client.sh"
 
 # Whether the JAAS file in the options $1 has a user for DIGEST-MD5.
 logs_in_with_password() {

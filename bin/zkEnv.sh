@@ -2,7 +2,7 @@
 # and those of zookeeper-env.sh and java.env. The scripts zk*.sh read it, and so may yours. Not a program.
 #   . zkEnv.sh [--config FOLDER]
 # shellcheck shell=bash disable=SC2034
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
 
 if [ "${1:-}" = --config ] && [ $# -gt 1 ]; then
   ZOOCFGDIR=$2
@@ -15,7 +15,7 @@ case $PADDOCK_ROOT in
   *) ZOOCFGDIR=${ZOOCFGDIR:-$PADDOCK_ROOT/conf} ;;
 esac
 
-. "$PADDOCK_ROOT/bin/paddock-java-env.sh" "${paddock_config:-}"
+. "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "${paddock_config:-}"
 
 case ${ZOOCFG:=zoo.cfg} in
   /* | "$ZOOCFGDIR"/*) ;;

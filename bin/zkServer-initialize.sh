@@ -7,7 +7,7 @@
 set +o posix
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/zkEnv.sh"
 set -euo pipefail
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
 
 refuse() {
   printf '%s\n' "$@"

@@ -10,7 +10,7 @@ if [ "${1:-}" = --config ]; then paddock_config=${4:-}; else paddock_config=${2:
 if [[ $paddock_config != */* ]]; then paddock_config=; fi
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/zkEnv.sh"
 set -euo pipefail
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
 
 STATUS_SECONDS=5
 
@@ -160,7 +160,7 @@ end_process() {
 ask_server() {
   local line
   if [ "$3" = true ]; then
-    . "$PADDOCK_ROOT/bin/paddock-client.sh"
+    . "$PADDOCK_ROOT/libexec/paddock-client.sh"
     build_shell
     split_properties "${CLIENT_JVMFLAGS:-}" "${SERVER_JVMFLAGS:-}" "${JVMFLAGS:-}"
     shell_command ${GIVEN_OPTIONS[@]+"${GIVEN_OPTIONS[@]}"}

@@ -22,8 +22,8 @@ if [ $# -gt 1 ]; then
 fi
 paddock_config=$1
 called_directory=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-java-env.sh" "$paddock_config"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
+. "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "$paddock_config"
 set -euo pipefail
 
 name=zookeeper

@@ -7,8 +7,8 @@
 [ -n "${BASH_VERSION:-}" ] || exec bash "$0" "$@"
 set +o posix
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-cache.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
+. "$PADDOCK_ROOT/libexec/paddock-cache.sh"
 case ${1:-} in --help | -h) print_usage zookeeper-server-stop.sh; exit 0 ;; esac
 
 # After an upgrade, a link may lead to this installation while the server of the previous one still runs.

@@ -6,8 +6,8 @@
 [ -n "${BASH_VERSION:-}" ] || exec bash "$0" "$@"
 set +o posix
 set -euo pipefail
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-options.sh"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
+. "$PADDOCK_ROOT/libexec/paddock-options.sh"
 
 if [ $# -eq 0 ]; then
   echo "USAGE: $0 zookeeper_host:port[/path] [-zk-tls-config-file file] [args...]"

@@ -85,7 +85,7 @@
               <mainClass>io.paddock.store.UnpackLibraries</mainClass>
               <classpathScope>runtime</classpathScope>
               <arguments>
-                <!-- bin/paddock-build.sh looks for this name. -->
+                <!-- libexec/paddock-build.sh looks for this name. -->
                 <argument>${project.build.directory}/native/rocksdbjni-${rocksdb.version},netty-common-${netty.version}</argument>
                 <argument>META-INF/native/libnetty_transport_native_epoll_x86_64.so</argument>
                 <argument>META-INF/native/libnetty_transport_native_epoll_aarch_64.so</argument>
@@ -184,7 +184,7 @@
                   <src>${release.folder}</src>
                   <type>directory</type>
                   <!-- The package is for all architectures, so postinst unpacks the native libraries. -->
-                  <excludes>bin/**,examples/*.sh,lib/server/native/**,notices/**</excludes>
+                  <excludes>bin/**,libexec/**,examples/*.sh,lib/server/native/**,notices/**</excludes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/paddock</prefix>
@@ -193,7 +193,7 @@
                 <data>
                   <src>${release.folder}</src>
                   <type>directory</type>
-                  <includes>bin/**,examples/*.sh</includes>
+                  <includes>bin/**,libexec/**,examples/*.sh</includes>
                   <mapper>
                     <type>perm</type>
                     <prefix>/usr/share/paddock</prefix>

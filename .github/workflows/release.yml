@@ -52,7 +52,7 @@ jobs:
       - name: Build the release
         env:
           PADDOCK_RUNTIME_JDK: ${{ steps.runtime.outputs.path }}
-        run: bin/release
+        run: dist/release
       - name: Start the archive on this CPU
         working-directory: ${{ runner.temp }}
         run: |

@@ -36,9 +36,9 @@
         <include>bin/recover.sh</include>
         <include>bin/shell.sh</include>
         <include>bin/paddock</include>
-        <include>bin/paddock-*.sh</include>
         <include>bin/zk*.sh</include>
         <include>bin/zookeeper-*</include>
+        <include>libexec/*.sh</include>
         <include>examples/*.*</include>
       </includes>
       <fileMode>0755</fileMode>

@@ -2,10 +2,10 @@
 # shellcheck shell=bash
 
 PADDOCK_HOME=${PADDOCK_HOME:-/opt/paddock}
-# shellcheck source=../../../bin/paddock-env.sh
-. "$PADDOCK_HOME/bin/paddock-env.sh"
+# shellcheck source=../../../libexec/paddock-env.sh
+. "$PADDOCK_HOME/libexec/paddock-env.sh"
 # shellcheck source=/dev/null
-. "$PADDOCK_HOME/bin/paddock-jvm.sh"
+. "$PADDOCK_HOME/libexec/paddock-jvm.sh"
 
 # The entry point also runs from a checkout.
 is_in_image() {

@@ -7,10 +7,10 @@
 set -euo pipefail
 status=0
 trap 'exit "$status"' EXIT
-# shellcheck source=bin/paddock-env.sh
-. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
-. "$PADDOCK_ROOT/bin/paddock-java-env.sh" "$1"
+# shellcheck source=libexec/paddock-env.sh
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
+. "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "$1"
 
 known=${PADDOCK_ROOT%/usr/share/paddock}/var/lib/misc/paddock-folders
 # Names the data directory of the last start.

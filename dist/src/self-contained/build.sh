@@ -6,8 +6,8 @@
 # PADDOCK_RUNTIME_JDK names the JDK 25 to take the runtime from; the default is JAVA_HOME, or one in /usr/lib/jvm.
 set -euo pipefail
 here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-# shellcheck source=bin/paddock-env.sh
-. "$here/../../../bin/paddock-env.sh"
+# shellcheck source=libexec/paddock-env.sh
+. "$here/../../../libexec/paddock-env.sh"
 
 RUNTIME_RELEASE=25
 BYTES_MAX=80000000

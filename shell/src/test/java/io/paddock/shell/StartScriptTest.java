@@ -54,7 +54,7 @@ class StartScriptTest {
     @Test
     void onlyACommandAtATerminalStartsATraining() throws Exception {
         Path trainings = folder.resolve("trainings");
-        Files.writeString(folder.resolve("home/bin/paddock-train.sh"), "echo $1 >>'" + trainings + "'\n");
+        Files.writeString(folder.resolve("home/libexec/paddock-train.sh"), "echo $1 >>'" + trainings + "'\n");
 
         start("C.UTF-8");
         startAtATerminal("await", trainings.toString());
@@ -101,7 +101,7 @@ class StartScriptTest {
     }
 
     private void train(String javaVersion) throws IOException {
-        assertThat(start("C.UTF-8", javaVersion, "paddock-train.sh", "--now", folder + "/jdk/bin/java", "shell"))
+        assertThat(start("C.UTF-8", javaVersion, "../libexec/paddock-train.sh", "--now", folder + "/jdk/bin/java", "shell"))
                 .isEmpty();
     }
 
@@ -112,10 +112,12 @@ class StartScriptTest {
     @BeforeEach
     void install() throws IOException {
         Path home = folder.resolve("home");
-        Path bin = Files.createDirectories(home.resolve("bin"));
-        try (DirectoryStream<Path> scripts = Files.newDirectoryStream(Path.of("../bin"), "*.sh")) {
-            for (Path script : scripts) {
-                Files.copy(script, bin.resolve(script.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+        for (String name : List.of("bin", "libexec")) {
+            Path copy = Files.createDirectories(home.resolve(name));
+            try (DirectoryStream<Path> scripts = Files.newDirectoryStream(Path.of("..", name), "*.sh")) {
+                for (Path script : scripts) {
+                    Files.copy(script, copy.resolve(script.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+                }
             }
         }
         Files.createDirectories(home.resolve("shell/target/lib"));

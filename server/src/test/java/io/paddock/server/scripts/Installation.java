@@ -95,6 +95,7 @@ final class Installation implements AutoCloseable {
         this.workingDirectory = workingDirectory;
         this.root = workingDirectory.resolve("installed in a place with blanks");
         copy(Path.of("..", "bin"), root.resolve("bin"));
+        copy(Path.of("..", "libexec"), root.resolve("libexec"));
         copy(Path.of("..", "conf"), root.resolve("conf"));
         Path target = root.resolve("server/target");
         copy(jars.resolve("lib"), target.resolve("lib"));
@@ -181,7 +182,7 @@ final class Installation implements AutoCloseable {
     /** Calls a function of the files that the scripts include, and returns its output. */
     Outcome call(String function, String... arguments) throws IOException, InterruptedException {
         String text = Stream.of("env", "build", "jvm")
-                        .map(name -> ". '" + script("paddock-" + name + ".sh") + "'; ")
+                        .map(name -> ". '" + script("../libexec/paddock-" + name + ".sh") + "'; ")
                         .collect(Collectors.joining())
                 + "find_java; find_server_jar; " + function + " \"$@\"";
         List<String> command = new ArrayList<>(List.of("-c", text, "bash"));

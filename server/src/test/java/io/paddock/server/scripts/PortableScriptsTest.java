@@ -7,7 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** macOS has Bash 3.2 and BSD's tools, and no check runs there. */
 final class PortableScriptsTest {
@@ -17,9 +18,10 @@ final class PortableScriptsTest {
     private static final Pattern GNU_TOOL =
             Pattern.compile("\\b(sed -i|stat -c|date -d|grep -P|xargs -d|readlink -[em]|nproc)\\b| -printf |wc -l\\)");
 
-    @Test
-    void theScriptsAvoidTheCommonFeaturesThatMacOsLacks() throws IOException {
-        try (Stream<Path> scripts = Files.list(Path.of("..", "bin"))) {
+    @ParameterizedTest
+    @ValueSource(strings = {"bin", "libexec"})
+    void theScriptsAvoidTheCommonFeaturesThatMacOsLacks(String folder) throws IOException {
+        try (Stream<Path> scripts = Files.list(Path.of("..", folder))) {
             for (Path script : scripts.toList()) {
                 assertThat(Files.readAllLines(script))
                         .as(script.toString())

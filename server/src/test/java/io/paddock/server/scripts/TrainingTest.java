@@ -36,9 +36,9 @@ class TrainingTest {
 
     private static final String START = "\"$bin/start-server.sh\" --daemon zoo.cfg";
     private static final String AWAIT_TRAINING = "until [ -s trainings ]; do sleep 0.1; done";
-    private static final String ATTEMPT = "\"$bin/paddock-train.sh\" --next-to=$$ \"$JAVA_HOME/bin/java\" server";
+    private static final String ATTEMPT = "\"$bin/../libexec/paddock-train.sh\" --next-to=$$ \"$JAVA_HOME/bin/java\" server";
     private static final String PREPARE = "\"$bin/start-server.sh\" --prepare";
-    private static final String PRINT_OPTIONS = ". \"$bin/paddock-env.sh\"; . \"$bin/paddock-build.sh\"; find_java;"
+    private static final String PRINT_OPTIONS = ". \"$bin/../libexec/paddock-env.sh\"; . \"$bin/../libexec/paddock-build.sh\"; find_java;"
             + " find_server_jar; cache_options \"$(server_archive)\" \"$(server_class_path)\"; echo \"${CACHE_OPTIONS[*]}\"";
 
     @TempDir
@@ -116,8 +116,8 @@ class TrainingTest {
     void withCurrentCachesNothingRunsInTheBackgroundOrNeedsATemporaryDirectory() throws Exception {
         trainingIs(SUCCEEDS);
         run(PREPARE, "TMPDIR=missing " + PREPARE);
-        Files.delete(installation.script("paddock-train.sh"));
-        Files.writeString(installation.script("paddock-train.sh"), "echo $$ >>trainings\n");
+        Files.delete(installation.script("../libexec/paddock-train.sh"));
+        Files.writeString(installation.script("../libexec/paddock-train.sh"), "echo $$ >>trainings\n");
 
         run(START);
 
@@ -129,7 +129,7 @@ class TrainingTest {
         trainingIs(HANGS);
 
         run(
-                ". \"$bin/paddock-env.sh\"; . \"$bin/paddock-build.sh\"; find_java",
+                ". \"$bin/../libexec/paddock-env.sh\"; . \"$bin/../libexec/paddock-build.sh\"; find_java",
                 "start_training --next-to=$$ server 5>&1 12>&1 | cat",
                 AWAIT_TRAINING);
 

@@ -15,7 +15,7 @@ record Scripts(String configFile) {
     Optional<ProcessHandle> server(Path dataDir) throws IOException, InterruptedException {
         Process search = bash(
                         ". \"$1\"; server_process \"$2\"",
-                        script("paddock-env.sh"),
+                        script("../libexec/paddock-env.sh"),
                         dataDir.toAbsolutePath().normalize().toString())
                 .redirectOutput(ProcessBuilder.Redirect.PIPE)
                 .start();

@@ -1,4 +1,4 @@
-# Read by the scripts in this folder: builds the shell if necessary, and defines how its Java is started. Not a program.
+# Read by the scripts in bin: builds the shell if necessary, and defines how its Java is started. Not a program.
 # shellcheck shell=bash
 . "${BASH_SOURCE[0]%/*}/paddock-options.sh"
 . "${BASH_SOURCE[0]%/*}/paddock-cache.sh"

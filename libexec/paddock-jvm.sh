@@ -1,4 +1,4 @@
-# Read by the scripts in this folder: how the server's Java is started. Not a program.
+# Read by the scripts in bin: how the server's Java is started. Not a program.
 # shellcheck shell=bash
 . "${BASH_SOURCE[0]%/*}/paddock-build.sh"
 . "${BASH_SOURCE[0]%/*}/paddock-options.sh"

@@ -1,4 +1,4 @@
-# Read by the scripts in this folder: where Paddock is, its Java, and which servers run. Not a program.
+# Read by the scripts in bin: where Paddock is, its Java, and which servers run. Not a program.
 # shellcheck shell=bash
 PADDOCK_ROOT=$(cd -P "${BASH_SOURCE[0]%/*}/.." && pwd)
 PADDOCK_JAVA_MIN=17

@@ -1,4 +1,4 @@
-# Read by the scripts in this folder: whether a class cache fits, and when it is trained. Not a program.
+# Read by the scripts in bin: whether a class cache fits, and when it is trained. Not a program.
 # shellcheck shell=bash
 # A class cache is an archive such as server-17.jsa, and for a server on Java 25 also the AOT cache next to it. The file
 # ARCHIVE.stamp names the Java and the jars for which paddock-train.sh has made them.
@@ -50,7 +50,7 @@ start_training() {
   if [ "${PADDOCK_TRAINING_DELAY:-}" = never ]; then return; fi
   # In a process group of its own: Ctrl-C must leave it time to clean up.
   set -m
-  PADDOCK_TRAINING_DELAY=${PADDOCK_TRAINING_DELAY:-} "$BASH" "$PADDOCK_ROOT/bin/paddock-train.sh" "$1" "$JAVA" "${@:2}" &
+  PADDOCK_TRAINING_DELAY=${PADDOCK_TRAINING_DELAY:-} "$BASH" "$PADDOCK_ROOT/libexec/paddock-train.sh" "$1" "$JAVA" "${@:2}" &
   set +m
 } </dev/null >/dev/null 2>&1
 

@@ -1,4 +1,4 @@
-# Read by the scripts in this folder: builds the server when it is missing or older than its sources. Not a program.
+# Read by the scripts in bin: builds the server when it is missing or older than its sources. Not a program.
 # shellcheck shell=bash
 . "${BASH_SOURCE[0]%/*}/paddock-cache.sh"
 PADDOCK_TARGET=$PADDOCK_ROOT/server/target

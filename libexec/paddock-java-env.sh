@@ -1,4 +1,4 @@
-# Read by the scripts in this folder: runs the files in which an installation of ZooKeeper sets its variables. Not a program.
+# Read by the scripts in bin: runs the files in which an installation of ZooKeeper sets its variables. Not a program.
 #   . paddock-java-env.sh CONFIG
 # It looks in ZOOCFGDIR and then next to CONFIG, which may be empty, and runs each file once. It sets:
 #   PADDOCK_FILES_READ     these files, one on each line

@@ -17,8 +17,8 @@ for name in $(compgen -e); do
   esac
 done
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/paddock-env.sh"
-. "$PADDOCK_ROOT/bin/paddock-jvm.sh"
-. "$PADDOCK_ROOT/bin/paddock-client.sh"
+. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
+. "$PADDOCK_ROOT/libexec/paddock-client.sh"
 
 # For one Java and one build. Attempts fail or are interrupted, and two builds of Java may replace each other's cache.
 ATTEMPTS_MAX=3

@@ -1,4 +1,4 @@
-# Read by the scripts in this folder: the JVM options of programs that start without the launcher. Not a program.
+# Read by the scripts in bin: the JVM options of programs that start without the launcher. Not a program.
 # shellcheck shell=bash
 
 # Sets GIVEN_OPTIONS, an array. As in ZooKeeper's scripts, the arguments are split at blanks, also those between lines.
