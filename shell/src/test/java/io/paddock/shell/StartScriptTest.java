@@ -101,7 +101,13 @@ class StartScriptTest {
     }
 
     private void train(String javaVersion) throws IOException {
-        assertThat(start("C.UTF-8", javaVersion, "../libexec/paddock-train.sh", "--now", folder + "/jdk/bin/java", "shell"))
+        assertThat(start(
+                        "C.UTF-8",
+                        javaVersion,
+                        "../libexec/paddock-train.sh",
+                        "--now",
+                        folder + "/jdk/bin/java",
+                        "shell"))
                 .isEmpty();
     }
 

@@ -52,8 +52,8 @@ final class JvmPlanner {
             .or(FILE_OF_OPTIONS);
 
     /** The options of Java 8 that are gone, other than those that begin with -XX. */
-    private static final Predicate<String> REMOVED = matching(
-            "-d32|-d64|-X(incgc|(no)?concgc|prof|bootclasspath(/p)?:.*)|-Djava\\.(endorsed|ext)\\.dirs=.*");
+    private static final Predicate<String> REMOVED =
+            matching("-d32|-d64|-X(incgc|(no)?concgc|prof|bootclasspath(/p)?:.*)|-Djava\\.(endorsed|ext)\\.dirs=.*");
 
     /** A property that lacks the blank before it may restrict access. */
     private static final Predicate<String> HIDES_PROPERTY = matching("-X.*-D[a-z].*=.*");

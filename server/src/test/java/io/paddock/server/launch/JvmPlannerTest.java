@@ -115,7 +115,9 @@ final class JvmPlannerTest {
     void fewCpusGetTheirOwnOptions(int cpus, String option, boolean isSmall) throws Exception {
         JvmPlan plan = host.withCpus(cpus).with("JVMFLAGS=" + option).jvmPlan();
 
-        assertThat(plan.defaults()).filteredOn(given -> !given.equals(SkippedOptions.FLAG)).endsWith(isSmall ? "-XX:MaxInlineLevel=5" : "-XX:+UseParallelGC");
+        assertThat(plan.defaults())
+                .filteredOn(given -> !given.equals(SkippedOptions.FLAG))
+                .endsWith(isSmall ? "-XX:MaxInlineLevel=5" : "-XX:+UseParallelGC");
     }
 
     @ParameterizedTest
@@ -186,7 +188,10 @@ final class JvmPlannerTest {
         String alone = host.jvmPlan().assignments().toString();
         String migrating = host.with("/data/takeover").jvmPlan().assignments().toString();
 
-        assertThat(alone).contains("MAIN_CLASS='io.paddock.server.QuorumPeerMain'", "org.apache.zookeeper.server.quorum.QuorumPeerMain");
+        assertThat(alone)
+                .contains(
+                        "MAIN_CLASS='io.paddock.server.QuorumPeerMain'",
+                        "org.apache.zookeeper.server.quorum.QuorumPeerMain");
         assertThat(migrating).doesNotContainIgnoringCase("QuorumPeerMain");
     }
 

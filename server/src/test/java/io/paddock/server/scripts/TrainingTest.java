@@ -36,10 +36,12 @@ class TrainingTest {
 
     private static final String START = "\"$bin/start-server.sh\" --daemon zoo.cfg";
     private static final String AWAIT_TRAINING = "until [ -s trainings ]; do sleep 0.1; done";
-    private static final String ATTEMPT = "\"$bin/../libexec/paddock-train.sh\" --next-to=$$ \"$JAVA_HOME/bin/java\" server";
+    private static final String ATTEMPT =
+            "\"$bin/../libexec/paddock-train.sh\" --next-to=$$ \"$JAVA_HOME/bin/java\" server";
     private static final String PREPARE = "\"$bin/start-server.sh\" --prepare";
-    private static final String PRINT_OPTIONS = ". \"$bin/../libexec/paddock-env.sh\"; . \"$bin/../libexec/paddock-build.sh\"; find_java;"
-            + " find_server_jar; cache_options \"$(server_archive)\" \"$(server_class_path)\"; echo \"${CACHE_OPTIONS[*]}\"";
+    private static final String PRINT_OPTIONS =
+            ". \"$bin/../libexec/paddock-env.sh\"; . \"$bin/../libexec/paddock-build.sh\"; find_java;"
+                    + " find_server_jar; cache_options \"$(server_archive)\" \"$(server_class_path)\"; echo \"${CACHE_OPTIONS[*]}\"";
 
     @TempDir
     private static Path jars;
