@@ -3,6 +3,7 @@ package io.paddock.server.config;
 import io.paddock.raft.DurableFiles;
 import io.paddock.textfile.TextFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -57,7 +58,17 @@ public final class ConfigLoader {
         Path file = Path.of(arguments[0]);
         Path given = Files.isDirectory(file) ? file.resolve("zoo.cfg") : file;
         String text = new Disk().read(given).orElseThrow(() -> new ConfigException(given + ": no such file"));
-        return ZooCfgParser.of(given.toString(), text, environment);
+        return ZooCfgParser.of(given.toString(), markOf(given) + text, environment);
+    }
+
+    /** ZooKeeper takes the byte-order mark of UTF-8 for a part of the first name, so the comparison with it needs the mark. */
+    private static String markOf(Path file) throws ConfigException {
+        try {
+            TextFile.Mark mark = TextFile.markOf(Files.readAllBytes(file));
+            return mark.length() > 0 && mark.charset().equals(StandardCharsets.UTF_8) ? "\ufeff" : "";
+        } catch (IOException e) {
+            throw new ConfigException(file + ": cannot be read: " + e, e);
+        }
     }
 
     private static final class Disk implements ConfigEnvironment.TextFiles {

@@ -13,8 +13,6 @@ final class MyidFile {
     /** The name after saving with the Windows editor. */
     private static final String NAME_OF_TEXT = NAME + ".txt";
 
-    private static final String BEFORE_NUMBER = "(?i)(myid\\s*[=:]|server\\.)\\s*";
-
     private final ConfigEnvironment.TextFiles files;
     private final Path path;
 
@@ -33,7 +31,7 @@ final class MyidFile {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        List<String> lines = text.get().lines().map(SettingValues::strip).toList();
+        List<String> lines = text.get().lines().map(String::trim).toList();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             if (!line.isEmpty() && !line.startsWith("#")) {
@@ -46,12 +44,13 @@ final class MyidFile {
 
     private int number(int lineNumber, String line) throws ConfigException {
         try {
-            int number = Integer.parseInt(SettingValues.plain(line).replaceFirst(BEFORE_NUMBER, ""));
+            int number = Integer.parseInt(SettingValues.plain(line));
             if (number >= EnsembleMember.ID_MIN && number <= EnsembleMember.ID_MAX) {
                 return number;
             }
         } catch (NumberFormatException e) {
-            throw new ConfigException(wrong(lineNumber, "'" + line + "'").getMessage(), e);
+            String found = SettingValues.pastedCharacter(line).orElse("'" + line + "'");
+            throw new ConfigException(wrong(lineNumber, found).getMessage(), e);
         }
         throw wrong(lineNumber, "'" + line + "'");
     }

@@ -2,6 +2,7 @@ package io.paddock.server.config;
 
 import io.paddock.acl.AclScheme;
 import io.paddock.server.config.SettingSource.Setting;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,9 @@ import java.util.TreeMap;
 /**
  * Stops the start if a setting for security would have no effect, because an operator who overlooks a warning believes in
  * a protection that does not exist. A setting whose restriction holds anyway is accepted.
+ *
+ * <p>It also limits the tolerance for spellings that ZooKeeper ignores or reads differently: none may widen access or change
+ * a directory.
  */
 final class RestrictionReview {
     private static final String ZOOKEEPERS_CLASSES = "org.apache.zookeeper.";
@@ -51,6 +55,9 @@ final class RestrictionReview {
             "ssl.quorum.enabledProtocols",
             "ssl.trustStore.location");
 
+    /** Whatever their value is, a server admits no more clients with these settings than without them. */
+    private static final List<String> ONLY_RESTRICTING = List.of(SCHEMES, "ensembleAuthName");
+
     private final ServerConfig config;
     private final SettingSource source;
     private final Map<String, String> systemProperties;
@@ -63,6 +70,9 @@ final class RestrictionReview {
 
     /** Must run after all other settings were read, to recognise the unknown ones. */
     void run() throws ConfigException {
+        if (!source.file().isEmpty()) {
+            checkTolerance();
+        }
         checkUnsupported();
         checkClasses();
         checkCertificates();
@@ -72,6 +82,52 @@ final class RestrictionReview {
         checkLogins();
         checkSpelling();
         checkPrefixes();
+    }
+
+    private void checkTolerance() throws ConfigException {
+        for (SettingDifference difference : config.effective().differencesFrom(source.zooKeeper())) {
+            if (difference.ours().isDefault()) {
+                continue;
+            }
+            if (mayWiden(difference)) {
+                throw new ConfigException(difference.refusal("may widen access"));
+            }
+            if (changesDirectory(difference)) {
+                throw new ConfigException(difference.refusal("changes a directory"));
+            }
+            if (difference.weakensAccess() || difference.definition().locatesData()) {
+                source.add(Notice.warning(difference.warning()));
+            }
+        }
+    }
+
+    private boolean mayWiden(SettingDifference difference) {
+        String name = difference.name();
+        boolean isAbsentThere = difference.theirs().text().isEmpty();
+        boolean isLoopback =
+                name.matches(".*(Address|httpHost)") && new HostPort(difference.ours().text(), 0).isLoopback();
+        if (!config.isInUse(name) || isLoopback || (isAbsentThere && ONLY_RESTRICTING.contains(name))) {
+            return false;
+        }
+        return switch (name) {
+            // ZooKeeper does not start without any client port, and a port in a server.N line must be the same one.
+            case "clientPort" -> !isAbsentThere || !config.clientPort().secureListen().isNone();
+            case "secureClientPort" -> !isAbsentThere || !config.clientPort().listen().isNone();
+            case "metricsProvider.className" -> true;
+            default -> difference.weakensAccess();
+        };
+    }
+
+    /** ZooKeeper keeps its log in {@code dataDir} by default, and does not start without that setting. */
+    private boolean changesDirectory(SettingDifference difference) {
+        if (!List.of("dataDir", "dataLogDir").contains(difference.name())) {
+            return false;
+        }
+        return source.zooKeeper()
+                .written(difference.name())
+                .or(() -> source.zooKeeper().written("dataDir"))
+                .filter(theirs -> !Path.of(theirs).equals(Path.of(difference.ours().text())))
+                .isPresent();
     }
 
     private void checkUnsupported() throws ConfigException {
@@ -194,6 +250,13 @@ final class RestrictionReview {
             }
             if (Spelling.begins(unknown.key(), "paddock")) {
                 throw new ConfigException(problem + ", and may be meant to restrict access; " + adviceFor(unknown));
+            }
+            for (SettingDefinition row : SettingTable.all()) {
+                if ((row.controlsAccess() || row.locatesData())
+                        && Spelling.bare(row.name()).equals(Spelling.bare(unknown.key()))
+                        && isMissing(row.name())) {
+                    throw new ConfigException(problem + "; did you mean " + row.name() + "?");
+                }
             }
         }
     }

@@ -69,7 +69,27 @@ public record SettingDifference(String name, Value theirs, Value ours, boolean i
         return theirs.text().equals(definition().defaultValue());
     }
 
-    String shown(Value value) {
+    /** Explains why the server does not start with this difference, which has the given effect. */
+    String refusal(String effect) {
+        return ours.origin() + ": " + name + " would be " + shown(ours) + ", which " + effect + ": " + theirReading()
+                + ". Remove the setting, or write exactly this line in a file without a byte-order mark: " + line();
+    }
+
+    /** Explains a difference with which the server starts. */
+    String warning() {
+        return ours.origin() + ": " + name + " takes effect as " + shown(ours) + ", although " + theirReading()
+                + ". Remove it, or write it in the file as " + line();
+    }
+
+    private String theirReading() {
+        return "ZooKeeper reads the same configuration as " + shown(theirs);
+    }
+
+    private String line() {
+        return name + "=" + (Secrets.isSecret(name) ? "VALUE" : ours.text());
+    }
+
+    private String shown(Value value) {
         if (value.text().isEmpty()) {
             return "not set";
         }

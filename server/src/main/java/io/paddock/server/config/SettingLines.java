@@ -5,17 +5,12 @@ import io.paddock.textfile.PropertyLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
-/** Reads the settings of a configuration file. Accepts blanks that were copied from a web page around keys and values. */
+/** Reads the settings of a configuration file. */
 final class SettingLines {
     /** A setting, and the number of the line where it starts, from 1. */
     record Line(int number, String key, String value) {}
-
-    /** A line up to its value. Unusual blanks in it would become a part of the key. */
-    private static final String UP_TO_VALUE =
-            "[\\s\\h\\p{Cf}]*(?:[^\\\\=:\\s\\h]+|\\\\.)*+[\\s\\h\\p{Cf}]*[=:]?[\\s\\h\\p{Cf}]*";
 
     private SettingLines() {}
 
@@ -23,30 +18,42 @@ final class SettingLines {
      * Returns the settings in the order of the file, without blanks around keys and values, as in ZooKeeper. Duplicate
      * keys are kept.
      *
-     * @throws ConfigException with the file and the line if an escape {@code \}{@code uXXXX} is malformed
+     * @throws ConfigException with the file and the line if an escape is malformed, or a {@link
+     *     SettingValues#pastedCharacter} makes the line ambiguous
      */
     static List<Line> read(String file, String text) throws ConfigException {
         List<Line> lines = new ArrayList<>();
-        for (PropertyLines.Line written :
-                PropertyLines.of(text, c -> SettingValues.isBlank(c) || Character.getType(c) == Character.FORMAT)) {
-            PropertyLines.Line line = new PropertyLines.Line(written.number(), withUsualBlanks(written.text()));
+        for (PropertyLines.Line written : PropertyLines.of(text, SettingLines::isIndentation)) {
+            String place = file + ":" + written.number() + ": ";
             try {
-                Map.Entry<String, String> entry = line.entry();
-                lines.add(new Line(
-                        line.number(), SettingValues.strip(entry.getKey()), SettingValues.strip(entry.getValue())));
+                Map.Entry<String, String> entry = written.entry();
+                Line line = new Line(written.number(), entry.getKey().trim(), entry.getValue().trim());
+                Optional<String> pasted = pastedCharacter(line);
+                if (pasted.isPresent()) {
+                    throw new ConfigException(place + "the line has " + pasted.get()
+                            + ", which ZooKeeper takes for a part of the name or value: type the line again without it");
+                }
+                lines.add(line);
             } catch (InvalidTextException e) {
-                throw new ConfigException(file + ":" + line.number() + ": malformed \\uXXXX escape", e);
+                throw new ConfigException(place + "malformed \\uXXXX escape", e);
             }
         }
         return lines;
     }
 
-    private static String withUsualBlanks(String line) {
-        if (line.chars().allMatch(c -> c <= '~')) {
-            return line;
-        }
-        Matcher begin = Pattern.compile(UP_TO_VALUE).matcher(line);
-        int value = begin.lookingAt() ? begin.end() : 0;
-        return line.substring(0, value).replaceAll("[\\h\\p{Cf}]", " ") + line.substring(value);
+    /** An invisible character must not turn a comment or an empty line into a setting. */
+    private static boolean isIndentation(int c) {
+        return Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT;
+    }
+
+    /** An invisible blank may stand within a name, in place of the equals sign. A password may have any character. */
+    private static Optional<String> pastedCharacter(Line line) {
+        return line.key()
+                .codePoints()
+                .filter(c -> c > '~')
+                .mapToObj(c -> SettingValues.pastedCharacter(Character.toString(c)))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .or(() -> line.key().endsWith("assword") ? Optional.empty() : SettingValues.pastedCharacter(line.value()));
     }
 }

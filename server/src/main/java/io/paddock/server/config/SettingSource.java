@@ -24,8 +24,7 @@ import java.util.TreeSet;
  * means {@code x}, and the last of several lines counts. As a system property, {@code zookeeper.x} takes precedence
  * over {@code x}, which works only for the few names that ZooKeeper reads in that form, and for {@code paddock.*}.
  *
- * <p>A name with another spelling, such as {@code datadir} or {@code data_dir}, is accepted and reported if the correct
- * one is not set.
+ * <p>A name in another letter case is accepted and reported if the correct one is not set.
  */
 final class SettingSource {
     /** A value and its origin, such as {@code conf/zoo.cfg:12} or {@code -Dzookeeper.skipACL}. */
@@ -42,10 +41,10 @@ final class SettingSource {
     private final String file;
     private final ConfigEnvironment.TextFiles files;
     private final TreeMap<String, Setting> settings = new TreeMap<>();
-    private final Map<String, Setting> bySpelling = new HashMap<>();
+    private final Map<String, Setting> inAnyCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final TreeSet<String> known = new TreeSet<>();
     private final TreeSet<String> knownPrefixes = new TreeSet<>();
-    /** Accepted names with another spelling. */
+    /** Accepted names in another letter case. */
     private final Set<String> understood = new TreeSet<>();
 
     private final Set<Notice> notices = new LinkedHashSet<>();
@@ -78,19 +77,19 @@ final class SettingSource {
         this.files = files;
         systemProperties.forEach((name, value) -> {
             if (Spelling.begins(name, PADDOCK_PREFIX) || isReadBare(name)) {
-                settings.put(name, new Setting(name, SettingValues.strip(value), "-D" + name));
+                settings.put(name, new Setting(name, value.trim(), "-D" + name));
             }
         });
         systemProperties.forEach((name, value) -> {
             if (name.startsWith(ZOOKEEPER_PREFIX)) {
                 String key = bareName(name);
-                settings.put(key, new Setting(key, SettingValues.strip(value), "-D" + name));
+                settings.put(key, new Setting(key, value.trim(), "-D" + name));
             }
         });
         for (SettingLines.Line line : lines) {
             putLine(line);
         }
-        settings.values().forEach(setting -> bySpelling.put(Spelling.bare(setting.key()), setting));
+        inAnyCase.putAll(settings);
     }
 
     private void putLine(SettingLines.Line line) {
@@ -138,11 +137,11 @@ final class SettingSource {
     Optional<Setting> find(String key) {
         known.add(key);
         Setting exact = settings.get(key);
-        return exact == null ? inOtherSpelling(key) : Optional.of(exact);
+        return exact == null ? inOtherCase(key) : Optional.of(exact);
     }
 
-    private Optional<Setting> inOtherSpelling(String key) {
-        Setting other = bySpelling.get(Spelling.bare(key));
+    private Optional<Setting> inOtherCase(String key) {
+        Setting other = inAnyCase.get(key);
         if (other != null && understood.add(other.key())) {
             warn(other, "is read as " + key);
         }

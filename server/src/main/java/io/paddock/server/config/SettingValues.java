@@ -2,35 +2,28 @@ package io.paddock.server.config;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Functions for values that several records of settings need. */
-final class SettingValues {
-    private static final Map<Character, Character> QUOTES =
-            Map.of('"', '"', '\'', '\'', '\u201c', '\u201d', '\u201e', '\u201c', '\u2018', '\u2019');
+public final class SettingValues {
+    private static final Pattern COMMENT = Pattern.compile("\\s#");
+    private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
+    private static final String INVISIBLE = "[\\p{Z}\\p{Cf}&&[^ ]]";
+    private static final Pattern PASTED =
+            Pattern.compile("^[\\p{Pi}\u201a\u201e]|^" + INVISIBLE + "|" + INVISIBLE + "(?=$| ?#)");
 
     private SettingValues() {}
 
-    /** Returns whether a character is invisible: any white space, and other blanks from web pages. */
-    static boolean isBlank(int c) {
-        return c <= ' ' || Character.isISOControl(c) || Character.isSpaceChar(c) || isInvisible(c);
-    }
-
-    private static boolean isInvisible(int c) {
-        return c == '\u200b' || c == '\u2060' || c == '\u200e' || c == '\u200f';
-    }
-
-    /** Removes {@link #isBlank} characters at both ends. */
-    static String strip(String text) {
-        int begin = 0;
-        int end = text.length();
-        while (begin < end && isBlank(text.charAt(begin))) {
-            begin++;
-        }
-        while (begin < end && isBlank(text.charAt(end - 1))) {
-            end--;
-        }
-        return text.substring(begin, end);
+    /**
+     * Describes the typographic quote or invisible character that a web page or a word processor has left around a name or a
+     * value. Programs take it for a part of the text, and people do not.
+     */
+    public static Optional<String> pastedCharacter(String text) {
+        return PASTED.matcher(text).results().findFirst().map(found -> {
+            String kind = found.group().matches(INVISIBLE) ? "the invisible character" : "the typographic quote";
+            return "%s U+%04X".formatted(kind, found.group().codePointAt(0));
+        });
     }
 
     /**
@@ -38,24 +31,9 @@ final class SettingValues {
      * not support, a semicolon at its end, and quotes around it.
      */
     static String plain(String value) {
-        String text = value;
-        for (int i = 1; i < value.length(); i++) {
-            if (value.charAt(i) == '#' && isBlank(value.charAt(i - 1))) {
-                text = strip(value.substring(0, i));
-                break;
-            }
-        }
-        if (text.endsWith(";")) {
-            text = strip(text.substring(0, text.length() - 1));
-        }
-        return isQuoted(text) ? strip(text.substring(1, text.length() - 1)) : text;
-    }
-
-    /** Returns whether the text is in quotes. */
-    static boolean isQuoted(String text) {
-        return text.length() >= 2
-                && QUOTES.getOrDefault(text.charAt(0), '\0') == text.charAt(text.length() - 1)
-                && text.indexOf(text.charAt(text.length() - 1), 1) == text.length() - 1;
+        String text = COMMENT.split(value, 2)[0].trim();
+        text = text.endsWith(";") ? text.substring(0, text.length() - 1).trim() : text;
+        return QUOTED.matcher(text).matches() ? text.substring(1, text.length() - 1).trim() : text;
     }
 
     /** Splits a list of words without blanks, which may be separated by commas, semicolons or blanks. */
@@ -70,7 +48,7 @@ final class SettingValues {
 
     private static List<String> items(String text, String separator) {
         return Arrays.stream(text.split(separator))
-                .map(SettingValues::strip)
+                .map(String::trim)
                 .filter(item -> !item.isEmpty())
                 .toList();
     }

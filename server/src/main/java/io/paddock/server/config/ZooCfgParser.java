@@ -41,7 +41,7 @@ public final class ZooCfgParser {
      * Parses a configuration.
      *
      * @param file the name of the file, for messages
-     * @param text its contents
+     * @param text its contents, with the byte-order mark of UTF-8 if it has one
      * @throws ConfigException with the file, the line and the key of the first invalid setting
      */
     public static ParsedConfig parse(String file, String text, ConfigEnvironment environment) throws ConfigException {
@@ -107,9 +107,6 @@ public final class ZooCfgParser {
                 admin,
                 Periods.from(environment.systemProperties()),
                 effective(auth, admin));
-        if (hasFile()) {
-            new SpellingReview(config, source, environment.files()).run();
-        }
         new ConfigReview(config, source).run();
         new PeerSecurityReview(config, source).run();
         IgnoredSettings.note(source);

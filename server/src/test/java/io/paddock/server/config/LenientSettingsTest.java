@@ -8,13 +8,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A line that ZooKeeper ignores never widens access or silently moves data, and a refusal protects something. */
+/** A line that ZooKeeper ignores never widens access or changes a directory, and a refusal protects something. */
 class LenientSettingsTest {
     private final ConfigFixture fixture = new ConfigFixture();
 
     @ParameterizedTest
     @CsvSource({
-        "zookeeper.dataLogDir=/log,takes effect as '/log'",
+        "zookeeper.ensembleAuthName=a,takes effect as 'a'",
         "superUsers=bob,has no effect",
         "maxCnxns=99999999999,uses 0",
         "jute.maxbuffer=4M,uses 1048575",
@@ -79,16 +79,10 @@ class LenientSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"datalogdir=/other", "zookeeper.dataDir=/other"})
-    void anIgnoredLineDoesNotHideZooKeepersFilesFromAFirstStart(String line) throws ConfigException {
-        fixture.file("/d/version-2", "");
-
-        assertThatThrownBy(() -> fixture.parseMore(line)).hasMessageContaining("files in /d would be left out");
-        assertThat(fixture.file("/other/raft", "")
-                        .parseMore(line)
-                        .config()
-                        .storage()
-                        .dataLogDir())
-                .hasToString("/other");
+    void aLineThatZooKeeperIgnoresChangesNoDirectory(String line) throws ConfigException {
+        assertThatThrownBy(() -> fixture.parseMore(line)).hasMessageContaining("changes a directory");
+        assertThat(fixture.parseMore(line.replace("/other", "/d")).config().storage().dataLogDir())
+                .hasToString("/d");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Configuration files mean what their authors meant, however they were typed and saved: each variant differs from the sample in one way. */
 class OrdinaryFilesTest {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final String SAMPLE = """
             # The number of milliseconds of each tick
             tickTime=2500
@@ -68,15 +71,11 @@ class OrdinaryFilesTest {
                 "lower-case keys", eachSetting(text, line -> key(line).toLowerCase(Locale.ROOT) + "=" + value(line)));
         variants.put(
                 "upper-case keys", eachSetting(text, line -> key(line).toUpperCase(Locale.ROOT) + "=" + value(line)));
-        variants.put("underscores", text.replace("dataDir", "data_dir").replace("tickTime", "tick-time"));
         variants.put("quotes", eachSetting(text, line -> key(line) + "=\"" + value(line) + "\""));
         variants.put("single quotes", eachSetting(text, line -> key(line) + "='" + value(line) + "'"));
-        variants.put("typographic quotes", eachSetting(text, line -> key(line) + "=\u201c" + value(line) + "\u201d"));
         variants.put("comments behind values", eachSetting(text, line -> line + " # a note"));
         variants.put("semicolons behind values", eachSetting(text, line -> line + ";"));
         variants.put("blanks around equals signs", text.replace("=", " = "));
-        variants.put("non-breaking spaces around equals signs", text.replace("=", "\u00a0=\u00a0"));
-        variants.put("non-breaking spaces for equals signs", text.replace("=", "\u00a0"));
         variants.put("colons for equals signs", text.replace("=", ":"));
         variants.put("blanks between words", text.replace("zk,lb", "zk lb"));
         variants.put("semicolons between words", text.replace("zk,lb", "zk; lb"));
@@ -108,7 +107,64 @@ class OrdinaryFilesTest {
     @ParameterizedTest
     @MethodSource("typings")
     void aConfigurationMeansTheSameHoweverItWasTyped(String typing) throws IOException, ConfigException {
-        checkSample(typed(sample).get(typing).getBytes(StandardCharsets.UTF_8));
+        String directory = "dataDir=" + folder.resolve("data") + "\n";
+
+        checkSample((directory + typed(sample.replace(directory, "")).get(typing)).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void everyMixtureOfTypingAndSavingMeansTheSame() throws IOException, ConfigException {
+        Random random = new Random(SEED);
+        List<String> typings = typings().toList();
+        for (int i = 0; i < 300; i++) {
+            String text = eachSetting(
+                    sample,
+                    line -> line.startsWith("dataDir")
+                            ? line
+                            : typed(line).get(typings.get(random.nextInt(typings.size()))));
+            String myid = SavedText.pick(random, "2", "\"2\"", "2 # zk2", "# zk2\n2");
+            Files.write(folder.resolve("data/myid"), SavedText.random(myid, random));
+            byte[] saved = SavedText.random(text, random);
+
+            assertAll("seed " + SEED + ": " + text, () -> checkSample(saved));
+        }
+    }
+
+    @Test
+    void anInvisibleCharacterIsNamedOrChangesNothing() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 200; i++) {
+            try {
+                checkSample(SavedText.pasted(sample, random));
+            } catch (IOException | ConfigException refused) {
+                assertThat(refused).as("seed %d", SEED).hasMessageMatching(".*zoo.cfg:\\d: .*invisible character U.*");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "dataDir=\u201c/d\u201d|the typographic quote U+201C",
+                "tickTime\u00a02500|the invisible character U+00A0",
+                "dataDir=\"/d\"|changes a directory",
+                "dataDir=/d # a note|changes a directory",
+                "data_log_dir=/log|did you mean dataLogDir?",
+                "admin.enable_server=false|did you mean admin.enableServer?",
+                "super_user=bob|did you mean superUser?"
+            })
+    void anAmbiguousLineIsRefusedWithItsCause(String line, String cause) {
+        assertThatThrownBy(() -> load((sample + line).getBytes(StandardCharsets.UTF_8)))
+                .hasMessageContainingAll("zoo.cfg:10: ", cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"skipACL=yes", "dataLogDir=/log"})
+    void aLineThatAByteOrderMarkHidesFromZooKeeperOpensAndMovesNothing(String line) {
+        assertThatThrownBy(() -> load(("\ufeff" + line + "\n" + sample).getBytes(StandardCharsets.UTF_8)))
+                .hasMessageContaining("zoo.cfg:1: ")
+                .hasMessageEndingWith("without a byte-order mark: " + line);
     }
 
     private void checkSample(byte[] bytes) throws IOException, ConfigException {
@@ -164,7 +220,7 @@ class OrdinaryFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3 # the third", "# my number\n3", "\n3", "\"3\"", "myid=3", "server.3", "03"})
+    @ValueSource(strings = {"3 # the third", "# my number\n3", "\n3", "\"3\"", "03"})
     void myidMeansTheSameHoweverItWasTyped(String text) throws IOException, ConfigException {
         checkMyid(text.getBytes(StandardCharsets.UTF_8));
     }
@@ -188,12 +244,12 @@ class OrdinaryFilesTest {
 
     @Test
     void aKeyInAnotherSpellingIsNamed() throws ConfigException {
-        ParsedConfig parsed = new ConfigFixture().parse("datadir=/d\nclient_port=2181\n");
+        ParsedConfig parsed = new ConfigFixture().parse("datadir=/d\nCLIENTPORT=2181\n");
 
         assertThat(parsed.notices().stream().map(Notice::text))
                 .containsExactly(
                         "conf/zoo.cfg:1: datadir is read as dataDir",
-                        "conf/zoo.cfg:2: client_port is read as clientPort");
+                        "conf/zoo.cfg:2: CLIENTPORT is read as clientPort");
     }
 
     @Test
@@ -229,11 +285,7 @@ class OrdinaryFilesTest {
                         .dataDir())
                 .isEqualTo(odd);
         Files.delete(odd);
-        assertThat(load(text.getBytes(StandardCharsets.UTF_8))
-                        .config()
-                        .storage()
-                        .dataDir())
-                .isEqualTo(folder.resolve("data"));
+        assertThatThrownBy(() -> load(text.getBytes(StandardCharsets.UTF_8))).hasMessageContaining("changes a directory");
     }
 
     @ParameterizedTest

@@ -43,7 +43,7 @@ class SettingsPageTest {
 
             ## ZooKeeper's settings
 
-            The last column matters for a [migration](../operate/migrate.md): ZooKeeper reads some settings only from the file, and some only from a system property. It also ignores a line with `zookeeper.` in front or in another letter case, which Paddock accepts. If such a spelling may widen access, the server does not start, and prints the line to write instead. If it moves data, the server warns.
+            The last column matters for a [migration](../operate/migrate.md): ZooKeeper reads some settings only from the file, and some only from a system property. It also ignores a line with `zookeeper.` in front or in another letter case, which Paddock accepts. Paddock also accepts a byte-order mark, and quotes or a comment around a value. If any of these may widen access, or changes `dataDir` or `dataLogDir`, the server does not start, and prints the line to write instead. Typographic quotes and invisible characters around a value are errors.
 
             | setting | default | values | meaning | ZooKeeper reads it from |
             |---|---|---|---|---|
@@ -150,11 +150,12 @@ class SettingsPageTest {
 
         assertThat(inFile).doesNotContain("not understood", "may widen access");
         SettingDefinition row = SettingTable.get(known.key());
-        boolean mayWiden = row.controlsAccess() || row.name().equals("metricsProvider.className");
-        if (!mayWiden || !withPrefix.contains("may widen access")) {
+        boolean isGuarded = row.controlsAccess() || row.name().matches("metricsProvider.className|data(Log)?Dir");
+        String refusal = ".*(may widen access|changes a directory).*";
+        if (!isGuarded || !withPrefix.matches(refusal)) {
             assertThat(withPrefix).isEqualTo(inFile);
         }
-        if (!mayWiden || row.place() != Place.FILE || !asProperty.contains("may widen access")) {
+        if (!isGuarded || row.place() != Place.FILE || !asProperty.matches(refusal)) {
             assertThat(asProperty).isEqualTo(inFile);
         }
     }

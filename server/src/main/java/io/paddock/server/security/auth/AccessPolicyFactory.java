@@ -103,6 +103,6 @@ public final class AccessPolicyFactory {
 
     private static Optional<JaasFile> clientSection(AuthSettings auth) throws IOException {
         return SaslPolicy.configuration(auth.saslContext(), auth.jaasFile())
-                .filter(jaas -> !jaas.section().isEmpty());
+                .filter(JaasFile::hasSection);
     }
 }

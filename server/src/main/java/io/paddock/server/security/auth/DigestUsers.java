@@ -50,11 +50,8 @@ record DigestUsers(Map<String, String> passwords) implements SaslMechanism {
         Map<String, String> passwords = new TreeMap<>();
         for (AppConfigurationEntry entry : section) {
             entry.getOptions().forEach((option, value) -> {
-                String name = option.substring(Math.min(option.length(), USER_PREFIX.length()));
-                if (option.startsWith(USER_PREFIX)) {
-                    passwords.put(name, String.valueOf(value));
-                } else if (isUser(option)) {
-                    passwords.putIfAbsent(name, String.valueOf(value));
+                if (isUser(option)) {
+                    passwords.put(option.substring(USER_PREFIX.length()), String.valueOf(value));
                 }
             });
         }
@@ -64,9 +61,8 @@ record DigestUsers(Map<String, String> passwords) implements SaslMechanism {
         return new DigestUsers(passwords);
     }
 
-    /** Returns whether an option names a user, in any spelling such as {@code User-bob}. */
     static boolean isUser(String option) {
-        return option.replace('-', '_').regionMatches(true, 0, USER_PREFIX, 0, USER_PREFIX.length());
+        return option.startsWith(USER_PREFIX);
     }
 
     /** Returns the options of the section that have no effect, sorted. */

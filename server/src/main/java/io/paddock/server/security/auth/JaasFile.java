@@ -1,5 +1,6 @@
 package io.paddock.server.security.auth;
 
+import io.paddock.server.config.SettingValues;
 import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -7,9 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.NoSuchAlgorithmException;
 import java.security.URIParameter;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.security.auth.Subject;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
@@ -17,11 +19,10 @@ import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 
 /**
- * The JAAS configuration of this JVM. Java reads the file as UTF-8 without a byte-order mark, and does not recognise
- * blanks and quotes copied from web pages. A file that contains them is corrected first. Immutable.
+ * The JAAS configuration of this JVM, as Java reads it. Immutable.
  *
  * @param entries its contents
- * @param section the name of this server's section as the file spells it, or empty
+ * @param section the name of this server's section, which may be missing
  * @param sections the names before braces in the file, including the names of sections; empty if there is no file
  */
 record JaasFile(Configuration entries, String section, List<String> sections) {
@@ -49,23 +50,33 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
     /**
      * Reads the configuration.
      *
-     * @param section the name of this server's section, in any case
+     * @param section the name of this server's section
      * @param property the value of the system property that names the file, or empty
-     * @throws IOException if the file cannot be read or is invalid
-     * @throws SecurityException likewise, or if there is no configuration
+     * @throws IOException if the file cannot be read, or has a slip that Java would accept
+     * @throws SecurityException if its syntax is invalid, or if there is no configuration
      */
     static JaasFile read(String section, String property) throws IOException {
         // A second equals sign on the command line makes Java read no other file.
         Path file = Path.of(property.startsWith("=") ? property.substring(1) : property);
         if (property.isEmpty() || !Files.isRegularFile(file)) {
-            return of(Configuration.getConfiguration(), section, List.of());
+            return new JaasFile(Configuration.getConfiguration(), section, List.of());
         }
-        String saved = Files.readString(file, StandardCharsets.ISO_8859_1);
-        String text = JaasText.usual(TextFile.readLeniently(file));
-        List<String> sections =
-                SECTION.matcher(text).results().map(found -> found.group(1)).toList();
-        boolean isUsual = saved.equals(new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
-        return of(isUsual ? Configuration.getConfiguration() : parse(text), section, sections);
+        String text = TextFile.readLeniently(file);
+        // Java reads only UTF-8 without a byte-order mark.
+        boolean isPlain = Arrays.equals(Files.readAllBytes(file), text.getBytes(StandardCharsets.UTF_8));
+        JaasFile jaas = new JaasFile(
+                isPlain ? Configuration.getConfiguration() : parse(text),
+                section,
+                SECTION.matcher(text).results().map(found -> found.group(1)).toList());
+        List<String> slips = jaas.slips(text);
+        if (!slips.isEmpty()) {
+            throw new IOException("it has " + String.join("; it has ", slips));
+        }
+        return jaas;
+    }
+
+    boolean hasSection() {
+        return entries.getAppConfigurationEntry(section) != null;
     }
 
     /** Returns the login modules of the section, with their options. */
@@ -128,28 +139,32 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
                                 .anyMatch(option -> DigestUsers.isUser(option) || option.equals("username")));
     }
 
-    /** Returns the spellings in the section that admit users here and not in ZooKeeper. */
-    List<String> lenientSpellings(String wantedSection) {
-        Stream<String> options = logins().stream()
-                .flatMap(login -> login.getOptions().keySet().stream())
-                .filter(option -> DigestUsers.isUser(option) && !option.startsWith(DigestUsers.USER_PREFIX))
+    /** Returns what Java and ZooKeeper read otherwise than its author means it, each with its remedy. */
+    private List<String> slips(String text) {
+        if (!hasSection()) {
+            return sections.stream()
+                    .filter(name -> name.replaceAll("\\P{ASCII}", "").equalsIgnoreCase(section))
+                    .filter(name -> entries.getAppConfigurationEntry(name) != null)
+                    .map(name -> "the section " + name
+                            + SettingValues.pastedCharacter(name).map(" with "::concat).orElse("")
+                            + ", which ZooKeeper ignores: remove it, or name it " + section)
+                    .toList();
+        }
+        return logins().stream()
+                .flatMap(login -> login.getOptions().entrySet().stream())
+                .flatMap(option -> slip(option.getKey(), String.valueOf(option.getValue()), text).stream())
                 .sorted()
-                .map(option ->
-                        "has the option " + option + ", which ZooKeeper ignores and which would admit a user here:"
-                                + " remove it, or begin it with " + DigestUsers.USER_PREFIX);
-        Stream<String> name = section.equals(wantedSection)
-                ? Stream.empty()
-                : Stream.of("would admit users here, although ZooKeeper ignores it: remove it, or name it "
-                        + wantedSection);
-        return Stream.concat(name, options).toList();
+                .toList();
     }
 
-    private static JaasFile of(Configuration entries, String section, List<String> sections) {
-        String found = Stream.concat(Stream.of(section), sections.stream())
-                .filter(name -> name.equalsIgnoreCase(section) && entries.getAppConfigurationEntry(name) != null)
-                .findFirst()
-                .orElse("");
-        return new JaasFile(entries, found, sections);
+    private static Optional<String> slip(String option, String value, String text) {
+        if (option.matches("(?i)user[-_].*") && !DigestUsers.isUser(option)) {
+            return Optional.of("the option " + option + ", which ZooKeeper ignores: remove it, or begin it with "
+                    + DigestUsers.USER_PREFIX);
+        }
+        return SettingValues.pastedCharacter(option)
+                .or(() -> SettingValues.pastedCharacter(value).filter(any -> !text.contains('"' + value + '"')))
+                .map(character -> character + " at the option " + option + ": type the line again without it");
     }
 
     /** Java parses files only. This one is readable by this user alone, and is deleted at once. */
@@ -159,7 +174,7 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
             Files.writeString(copy, text);
             return Configuration.getInstance(TYPE, new URIParameter(copy.toUri()));
         } catch (NoSuchAlgorithmException failed) {
-            throw new IOException(rootOf(failed).getMessage(), failed);
+            throw new SecurityException(rootOf(failed).getMessage(), failed);
         } finally {
             Files.delete(copy);
         }

@@ -85,7 +85,7 @@ public final class PeerSasl implements PeerAuthentication {
         JaasFile jaas = SaslPolicy.configuration(section, jaasFile)
                 .orElseThrow(() -> new IOException("quorum.auth.enableSasl needs a JAAS file with the section "
                         + section + ": set -Djava.security.auth.login.config"));
-        if (jaas.section().isEmpty()) {
+        if (!jaas.hasSection()) {
             throw new IOException("quorum.auth.enableSasl needs the section " + section + " in the JAAS configuration "
                     + jaasFile + ", which has only " + jaas.sections());
         }

@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
 public record SaslPolicy(SaslMechanism mechanism, List<String> superUsers, String everybody) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SaslPolicy.class);
+    private static final String SYNTAX = "; values need straight double quotes, comments begin with //, blanks must be"
+            + " plain ones, and a semicolon ends each module with its options, and each section";
 
     /** Copies its arguments. */
     public SaslPolicy {
@@ -35,7 +37,7 @@ public record SaslPolicy(SaslMechanism mechanism, List<String> superUsers, Strin
         if (jaas.isEmpty()) {
             return Optional.empty();
         }
-        if (jaas.get().section().isEmpty()) {
+        if (!jaas.get().hasSection()) {
             if (!settings.jaasFile().isEmpty()) {
                 LOG.warn(
                         "clients cannot authenticate by SASL: the JAAS configuration {} has no section {}, only {}",
@@ -50,10 +52,6 @@ public record SaslPolicy(SaslMechanism mechanism, List<String> superUsers, Strin
     }
 
     private static SaslMechanism mechanism(JaasFile jaas, AuthSettings settings) throws IOException {
-        List<String> spellings = jaas.lenientSpellings(settings.saslContext());
-        if (!spellings.isEmpty()) {
-            throw new IOException("the JAAS section " + jaas.section() + " " + String.join("; it ", spellings));
-        }
         return switch (jaas.method()) {
             case DIGEST -> {
                 DigestUsers users = DigestUsers.of(jaas.logins(), settings.saslSuperPassword());
@@ -88,7 +86,7 @@ public record SaslPolicy(SaslMechanism mechanism, List<String> superUsers, Strin
             throw new IOException(
                     "the JAAS configuration " + file + " cannot be read: "
                             + String.valueOf(e.getMessage()).replaceAll("\\s+", " ")
-                            + "; a semicolon ends each module with its options, and each section",
+                            + (e instanceof SecurityException ? SYNTAX : ""),
                     e);
         }
     }

@@ -29,13 +29,8 @@ import javax.crypto.spec.PBEKeySpec;
 /** A PEM file with trusted certificates, or with a private key, which may be encrypted, and its certificates. */
 final class PemFile {
 
-    /**
-     * Accepts other numbers and kinds of dashes, which word processors insert. The dashes at the end may continue with those
-     * of the next part if the line end between them is missing.
-     */
-    private static final Pattern BLOCK = Pattern.compile(
-            "\\p{Pd}+\\h*BEGIN ([A-Z0-9 ]+)\\p{Pd}+([^\\p{Pd}]*)\\p{Pd}+\\h*END \\1\\p{Pd}{1,5}",
-            Pattern.CASE_INSENSITIVE);
+    private static final Pattern BLOCK =
+            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([^-]*)-----END \\1-----", Pattern.CASE_INSENSITIVE);
 
     private static final Pattern BEGIN = Pattern.compile("\\p{Pd}\\h*BEGIN ", Pattern.CASE_INSENSITIVE);
     /** A line such as {@code Comment: ...} before the data. */
@@ -54,8 +49,7 @@ final class PemFile {
         List<X509Certificate> certificates = new ArrayList<>();
         List<PrivateKey> keys = new ArrayList<>();
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
-        // In a file that was created from an environment variable, a line end may consist of a backslash and a letter.
-        String text = TextFile.readLeniently(file).replace("\\r", "").replace("\\n", "\n");
+        String text = TextFile.readLeniently(file);
         if (ENCRYPTED_TRADITIONAL.matcher(text).find()) {
             throw new IOException(
                     "its key is encrypted in a legacy format; convert it with: openssl pkcs8 -topk8 -in OLD -out NEW");
@@ -76,9 +70,9 @@ final class PemFile {
                 default -> throw new IOException("expected certificates and a private key but found " + part.kind());
             }
         }
-        if (certificates.isEmpty() && BEGIN.matcher(text).results().count() > parts.size()) {
-            throw new IOException(
-                    "it is incomplete: a line -----BEGIN ...----- has no line -----END ...----- after it");
+        if (BEGIN.matcher(text).results().count() > parts.size()) {
+            throw new IOException("it is incomplete: a line -----BEGIN ...----- has no line -----END ...----- after it,"
+                    + " or a word processor has replaced their five hyphens");
         }
         if (parts.isEmpty()) {
             throw new IOException(whyEmpty(Files.readAllBytes(file), text));
@@ -100,6 +94,9 @@ final class PemFile {
         while (blocks.find()) {
             String kind = blocks.group(1).toUpperCase(Locale.ROOT);
             String base64 = HEADER.matcher(blocks.group(2)).replaceAll("");
+            if (base64.contains("\\")) {
+                throw new IOException("its " + kind + " has \\n in place of line ends; write it with printf '%b'");
+            }
             try {
                 parts.add(new Part(kind, Base64.getMimeDecoder().decode(base64)));
             } catch (IllegalArgumentException e) {

@@ -2,6 +2,7 @@ package io.paddock.server.security.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.paddock.server.config.AuthSettings;
 import io.paddock.server.config.ConfigException;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 import javax.security.auth.login.Configuration;
@@ -21,10 +23,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A JAAS file names the same users however it was typed and saved: each variant differs from the sample in one way. */
 class JaasFileTest {
+    private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final String PROPERTY = "java.security.auth.login.config";
     private static final String SAMPLE = """
             // Users of this ensemble
@@ -35,16 +39,10 @@ class JaasFileTest {
             };
             """;
     private static final Map<String, String> TYPED = Map.of(
-            "indented by non-breaking spaces", SAMPLE.replace("    ", "\u00a0\u00a0"),
-            "typographic quotes", SAMPLE.replace("=\"", "=\u201c").replace('"', '\u201d'),
-            "a shell's comments", SAMPLE.replace("//", "#"),
-            "a shell's comments with old Macs' line ends",
-                    SAMPLE.replace("//", "#")
-                            .replace("    user_bob", "# Bob's\n    user_bob")
-                            .replace('\n', '\r'),
+            "comments after values", SAMPLE.replace("secret\"\n", "secret\" // Bob's\n"),
             "Kafka's module",
                     SAMPLE.replace(DigestUsers.LOGIN_MODULE, "org.apache.kafka.common.security.plain.PlainLoginModule"),
-            "single quotes", SAMPLE.replace('"', '\''));
+            "no quotes", SAMPLE.replace("\"bobsecret\"", "bobsecret"));
 
     @TempDir
     private Path folder;
@@ -73,6 +71,50 @@ class JaasFileTest {
     @MethodSource("typings")
     void theUsersAreTheSameHoweverTheFileWasTyped(String typing) throws IOException, ConfigException {
         checkUsers(TYPED.get(typing).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void everyMixtureOfSavingsNamesTheSameUsers() {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 100; i++) {
+            String text = SavedText.pick(random, SAMPLE, SAMPLE.substring(SAMPLE.indexOf("Server")));
+
+            assertAll("seed " + SEED, () -> checkUsers(SavedText.random(text, random)));
+        }
+    }
+
+    @Test
+    void anInvisibleCharacterIsAnErrorOrChangesNothing() throws ConfigException {
+        Random random = new Random(SEED);
+        for (int i = 0; i < 200; i++) {
+            try {
+                checkUsers(SavedText.pasted(SAMPLE, random));
+            } catch (IOException refused) {
+                assertThat(refused.getMessage())
+                        .as("seed %d", SEED)
+                        .containsAnyOf("the invisible character U+", "blanks must be plain ones");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "\"bobsecret\"|\u201cbobsecret\u201d|the typographic quote U+201C at the option user_bob",
+                "\"bobsecret\"|'bobsecret'|straight double quotes",
+                "//|#|comments begin with //",
+                "user_bob|User_bob|User_bob, which ZooKeeper ignores",
+                "user_bob|user-bob|user-bob, which ZooKeeper ignores",
+                "Server {|server {|name it Server"
+            })
+    void whatZooKeeperMisreadsOrRejectsStopsTheStart(String right, String wrong, String cause) {
+        byte[] file = SAMPLE.replace(right, wrong).getBytes(StandardCharsets.UTF_8);
+
+        assertThatThrownBy(() -> SaslPolicy.read(settings(file)))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(cause);
     }
 
     private void checkUsers(byte[] file) throws IOException, ConfigException {
@@ -107,17 +149,6 @@ class JaasFileTest {
     }
 
     @Test
-    void usersThatZooKeeperIgnoresStopTheStart() {
-        String file = SAMPLE.replace("user_bob", "User_bob")
-                .replace("user_super", "user-super")
-                .replace("Server {", "server {");
-
-        assertThatThrownBy(() -> SaslPolicy.read(settings(file.getBytes(StandardCharsets.UTF_8))))
-                .isInstanceOf(IOException.class)
-                .hasMessageContainingAll("name it Server", "User_bob, which ZooKeeper ignores", "user-super, which");
-    }
-
-    @Test
     void aProviderWithoutUsersOrCertificatesAuthenticatesNobody() throws IOException, ConfigException {
         ServerConfig config = new ConfigFixture().parseMore("").config();
 
@@ -139,13 +170,6 @@ class JaasFileTest {
                         second -> assertThat(second).startsWith("has no user super"));
         assertThat(new DigestUsers(Map.of("eve", "x", "super", "x")).mistakes(settings))
                 .isEmpty();
-    }
-
-    @Test
-    void textInQuotesStaysUnchanged() {
-        String text = "Server { a.B required user_x=\"\u201c# //\u00a0\\\"\" user_y='\"#' ; }; // \u201cz\u201d\n";
-
-        assertThat(JaasText.usual(text)).isEqualTo(text);
     }
 
     private AuthSettings settings(byte[] file) throws IOException, ConfigException {

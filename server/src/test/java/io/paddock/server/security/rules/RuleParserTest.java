@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.paddock.acl.DigestIds;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
+import io.paddock.server.config.SavedText;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,17 @@ final class RuleParserTest {
                 assertThat(read.all()).isEqualTo(RULES);
                 assertThat(read.isTrial()).isFalse();
             }
+        }
+    }
+
+    @Test
+    void everyMixtureOfSavingsHasTheSameRules() throws InvalidRulesException {
+        long seed = Long.getLong("paddock.seed", 1);
+        Random random = new Random(seed);
+        for (int i = 0; i < 200; i++) {
+            assertThat(PARSER.parse(SavedText.random(FILE, random)).all())
+                    .as("seed %d", seed)
+                    .isEqualTo(RULES);
         }
     }
 

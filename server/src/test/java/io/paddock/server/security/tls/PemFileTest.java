@@ -44,8 +44,6 @@ class PemFileTest {
                 "no line ends between the parts", pem.replace("-----\n-----", "----------"),
                 "indented", pem.replace("\n", "\n    "),
                 "in one line", pem.replace("\n", " "),
-                "line ends as letters, from a variable", pem.replace("\n", "\\n"),
-                "dashes of a word processor", pem.replace("-----", "\u2014\u2014-"),
                 "text around it", "subject=CN\n" + pem + "Bag Attributes: <No Attributes>\n");
     }
 
@@ -88,6 +86,7 @@ class PemFileTest {
         "'-----BEGIN CERTIFICATE-----\nMIIB\n',it is incomplete: a line -----BEGIN ...----- has no line -----END ...----- after it",
         "'-----BEGIN CERTIFICATE-----\nMII\n-----END CERTIFICATE-----',its CERTIFICATE is damaged or incomplete; copy the file",
         "'-----BEGIN CERTIFICATE-----\nM%2BI\n-----END CERTIFICATE-----',its CERTIFICATE is damaged or incomplete; copy the",
+        "'-----BEGIN CERTIFICATE-----\\nMIIB\\n-----END CERTIFICATE-----',its CERTIFICATE has \\n in place of line ends",
         "LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0t,it is encoded in base64 as a whole",
         "'-----BEGIN PKCS7-----\nAA==\n-----END PKCS7-----',expected certificates and a private key but found PKCS7"
     })
@@ -95,6 +94,14 @@ class PemFileTest {
         assertThatThrownBy(() -> read(text.getBytes(StandardCharsets.ISO_8859_1)))
                 .isInstanceOf(IOException.class)
                 .hasMessageStartingWith(folder.resolve("file.pem") + ": cannot be read as PEM: " + reason);
+    }
+
+    @Test
+    void aPartWithTheDashesOfAWordProcessorIsNotLeftOut() throws IOException {
+        String certificate = resource("identity.pem").replaceAll("(?s).*END PRIVATE KEY-----", "");
+        String both = certificate + certificate.replace("-----", "\u2014\u2014-");
+
+        assertThatThrownBy(() -> read(both.getBytes(StandardCharsets.UTF_8))).hasMessageContaining("a word processor");
     }
 
     @Test

@@ -37,7 +37,6 @@ class SettingsComparisonTest {
         "3.9.5,'',-Djavax.net.ssl.trustStorePassword=hush,PREVENTS,trustStorePassword=VALUE",
         "3.9.5,'',-Dzookeeper.snapCount=5,OK,needs no -Dzookeeper.snapCount",
         "3.9.5,admin.serverPort=1,-Dzookeeper.admin.enableServer=false,PREVENTS,admin.enableServer=false",
-        "3.9.5,datalogdir=/log,'',PREVENTS,remove conf/zoo.cfg:3",
         "3.9.5,jute.maxbuffer=8388608,'',CHANGES,may need -Djute.maxbuffer=8388608",
         "3.9.5,zookeeper.tickTime=3000,'',OK,only Paddock reads tickTime",
         "3.9.5,'','',CHANGES,zoo.cfg: admin.enableServer=true",

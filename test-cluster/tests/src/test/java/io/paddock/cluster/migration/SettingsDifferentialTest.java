@@ -318,7 +318,7 @@ final class SettingsDifferentialTest {
                         "causes a warning if it concerns access or moves data");
     }
 
-    /** A server that starts has no laxer switch than ZooKeeper, no further super user, and no further address. */
+    /** A server that starts has no laxer switch than ZooKeeper, no further super user, no further address, and no other directory. */
     private static void assertThatItOpensNothing(Variant variant, ParsedConfig parsed, String theirs) {
         Probe probe = variant.probe();
         String ours = parsed.config().effective().value(probe.name()).text();
@@ -335,6 +335,9 @@ final class SettingsDifferentialTest {
         }
         if (probe.name().matches("(?i).*(super|letAnySasl|whitelist).*")) {
             assertThat(ours).as("the grant of %s", variant).isIn("", "srvr");
+        }
+        if (probe.name().matches("data(Log)?Dir") && !variant.predicted().written("dataDir").isEmpty()) {
+            assertThat(comparable(probe, ours)).as("the directory of %s", variant).isEqualTo(theirs);
         }
         if (probe.name().endsWith("PortAddress")) {
             assertThat(ours).as("the address of %s", variant).isNotEqualTo("0.0.0.0");
@@ -370,7 +373,7 @@ final class SettingsDifferentialTest {
         if (message.contains("not supported")) {
             return "refused-settings";
         }
-        if (message.contains("may widen access")) {
+        if (message.contains("may widen access") || message.contains("changes a directory")) {
             return variant.lines().equals(probe.name() + "=" + probe.sample()) ? UNEXPLAINED : "setting-places";
         }
         if (probe.row().traits().containsKey(Trait.BOUNDED) && message.contains("expected a whole number")) {
