@@ -54,6 +54,22 @@ class ZooKeeperServerEmbeddedTest {
         assertThat(methods(ZooKeeperServerEmbedded.builder().getClass())).isEqualTo(methods(real.getClasses()[0]));
     }
 
+    @Test
+    void aPropertyOfTheApplicationIsNoSettingButAMisspeltRestrictionIs() throws Exception {
+        System.setProperty("paddock.connectString", "zk1:2181");
+        System.setProperty("paddock.version", "0.8.0");
+        ZooKeeperServerEmbedded server = build(Embedder.PADDOCK, base, configuration("clientPort", 0));
+
+        server.start(START_MS);
+
+        assertThat(server.getClientPort()).isPositive();
+        System.setProperty("paddock.accessRulesFile", "/rules");
+        assertThatException()
+                .isThrownBy(() -> build(Embedder.PADDOCK, base.resolve("other"), configuration("clientPort", 0))
+                        .start(START_MS))
+                .withMessageContaining("did you mean paddock.accessRules?");
+    }
+
     private static List<String> methods(Class<?> type) {
         return Stream.of(type.getDeclaredMethods())
                 .filter(method -> Modifier.isPublic(method.getModifiers()))

@@ -9,6 +9,7 @@ import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Notice;
 import io.paddock.server.config.ParsedConfig;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.config.SettingTable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ public final class ServerAdapter implements EmbeddedServer {
     /** Reads the configuration. */
     public ServerAdapter(String name, Path file, Properties systemProperties) throws ConfigException {
         this.name = name;
-        ParsedConfig parsed = ConfigLoader.load(new String[] {file.toString()}, systemProperties);
+        ParsedConfig parsed = ConfigLoader.load(new String[] {file.toString()}, forServer(systemProperties));
         for (Notice notice : parsed.notices()) {
             switch (notice.level()) {
                 case INFO -> LOG.info(notice.text());
@@ -50,6 +51,21 @@ public final class ServerAdapter implements EmbeddedServer {
         config = parsed.config();
         loop = new RestartLoop(config, this::failed, Progress::new);
         runner.setDaemon(true);
+    }
+
+    /**
+     * Leaves out the application's own properties, such as {@code paddock.version}, which would stop a server process. A name
+     * that may be meant for a restriction stays, so that the server rejects it.
+     */
+    private static Properties forServer(Properties all) {
+        Properties kept = new Properties();
+        for (String name : all.stringPropertyNames()) {
+            if (!name.matches("(?i)paddock(?!\\.(access|operator)).*")
+                    || SettingTable.findInAnySpelling(name).isPresent()) {
+                kept.setProperty(name, all.getProperty(name));
+            }
+        }
+        return kept;
     }
 
     private final class Progress implements StartListener {
