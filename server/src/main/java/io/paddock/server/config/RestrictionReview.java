@@ -96,7 +96,10 @@ final class RestrictionReview {
                 throw new ConfigException(difference.refusal("changes a directory"));
             }
             if (difference.weakensAccess() || difference.definition().locatesData()) {
-                source.add(Notice.warning(difference.warning()));
+                // A name in another letter case has its own warning.
+                source.find(difference.name())
+                        .filter(setting -> setting.key().equals(difference.name()))
+                        .ifPresent(setting -> source.add(Notice.warning(difference.warning())));
             }
         }
     }
@@ -104,15 +107,17 @@ final class RestrictionReview {
     private boolean mayWiden(SettingDifference difference) {
         String name = difference.name();
         boolean isAbsentThere = difference.theirs().text().isEmpty();
-        boolean isLoopback =
-                name.matches(".*(Address|httpHost)") && new HostPort(difference.ours().text(), 0).isLoopback();
+        boolean isLoopback = name.matches(".*(Address|httpHost)")
+                && new HostPort(difference.ours().text(), 0).isLoopback();
         if (!config.isInUse(name) || isLoopback || (isAbsentThere && ONLY_RESTRICTING.contains(name))) {
             return false;
         }
         return switch (name) {
             // ZooKeeper does not start without any client port, and a port in a server.N line must be the same one.
-            case "clientPort" -> !isAbsentThere || !config.clientPort().secureListen().isNone();
-            case "secureClientPort" -> !isAbsentThere || !config.clientPort().listen().isNone();
+            case "clientPort" ->
+                !isAbsentThere || !config.clientPort().secureListen().isNone();
+            case "secureClientPort" ->
+                !isAbsentThere || !config.clientPort().listen().isNone();
             case "metricsProvider.className" -> true;
             default -> difference.weakensAccess();
         };
@@ -126,7 +131,8 @@ final class RestrictionReview {
         return source.zooKeeper()
                 .written(difference.name())
                 .or(() -> source.zooKeeper().written("dataDir"))
-                .filter(theirs -> !Path.of(theirs).equals(Path.of(difference.ours().text())))
+                .filter(theirs ->
+                        !Path.of(theirs).equals(Path.of(difference.ours().text())))
                 .isPresent();
     }
 

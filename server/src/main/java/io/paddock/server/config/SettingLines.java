@@ -27,11 +27,15 @@ final class SettingLines {
             String place = file + ":" + written.number() + ": ";
             try {
                 Map.Entry<String, String> entry = written.entry();
-                Line line = new Line(written.number(), entry.getKey().trim(), entry.getValue().trim());
+                Line line = new Line(
+                        written.number(),
+                        entry.getKey().trim(),
+                        entry.getValue().trim());
                 Optional<String> pasted = pastedCharacter(line);
                 if (pasted.isPresent()) {
-                    throw new ConfigException(place + "the line has " + pasted.get()
-                            + ", which ZooKeeper takes for a part of the name or value: type the line again without it");
+                    throw new ConfigException(
+                            place + "the line has " + pasted.get()
+                                    + ", which ZooKeeper takes for a part of the name or value: type the line again without it");
                 }
                 lines.add(line);
             } catch (InvalidTextException e) {
@@ -54,6 +58,8 @@ final class SettingLines {
                 .mapToObj(c -> SettingValues.pastedCharacter(Character.toString(c)))
                 .flatMap(Optional::stream)
                 .findFirst()
-                .or(() -> line.key().endsWith("assword") ? Optional.empty() : SettingValues.pastedCharacter(line.value()));
+                .or(() -> line.key().endsWith("assword")
+                        ? Optional.empty()
+                        : SettingValues.pastedCharacter(line.value()));
     }
 }

@@ -2,6 +2,7 @@ package io.paddock.server.config;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -22,7 +23,7 @@ public final class SettingValues {
     public static Optional<String> pastedCharacter(String text) {
         return PASTED.matcher(text).results().findFirst().map(found -> {
             String kind = found.group().matches(INVISIBLE) ? "the invisible character" : "the typographic quote";
-            return "%s U+%04X".formatted(kind, found.group().codePointAt(0));
+            return String.format(Locale.ROOT, "%s U+%04X", kind, found.group().codePointAt(0));
         });
     }
 
@@ -33,7 +34,9 @@ public final class SettingValues {
     static String plain(String value) {
         String text = COMMENT.split(value, 2)[0].trim();
         text = text.endsWith(";") ? text.substring(0, text.length() - 1).trim() : text;
-        return QUOTED.matcher(text).matches() ? text.substring(1, text.length() - 1).trim() : text;
+        return QUOTED.matcher(text).matches()
+                ? text.substring(1, text.length() - 1).trim()
+                : text;
     }
 
     /** Splits a list of words without blanks, which may be separated by commas, semicolons or blanks. */

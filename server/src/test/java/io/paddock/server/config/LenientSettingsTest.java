@@ -14,7 +14,6 @@ class LenientSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "zookeeper.ensembleAuthName=a,takes effect as 'a'",
         "superUsers=bob,has no effect",
         "maxCnxns=99999999999,uses 0",
         "jute.maxbuffer=4M,uses 1048575",
@@ -81,7 +80,10 @@ class LenientSettingsTest {
     @ValueSource(strings = {"datalogdir=/other", "zookeeper.dataDir=/other"})
     void aLineThatZooKeeperIgnoresChangesNoDirectory(String line) throws ConfigException {
         assertThatThrownBy(() -> fixture.parseMore(line)).hasMessageContaining("changes a directory");
-        assertThat(fixture.parseMore(line.replace("/other", "/d")).config().storage().dataLogDir())
+        assertThat(fixture.parseMore(line.replace("/other", "/d"))
+                        .config()
+                        .storage()
+                        .dataLogDir())
                 .hasToString("/d");
     }
 

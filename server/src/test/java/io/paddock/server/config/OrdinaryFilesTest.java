@@ -155,8 +155,7 @@ class OrdinaryFilesTest {
                 "super_user=bob|did you mean superUser?"
             })
     void anAmbiguousLineIsRefusedWithItsCause(String line, String cause) {
-        assertThatThrownBy(() -> load((sample + line).getBytes(StandardCharsets.UTF_8)))
-                .hasMessageContainingAll("zoo.cfg:10: ", cause);
+        assertThatThrownBy(() -> new ConfigFixture().parseMore(line)).hasMessageContainingAll("zoo.cfg:3: ", cause);
     }
 
     @ParameterizedTest
@@ -285,7 +284,8 @@ class OrdinaryFilesTest {
                         .dataDir())
                 .isEqualTo(odd);
         Files.delete(odd);
-        assertThatThrownBy(() -> load(text.getBytes(StandardCharsets.UTF_8))).hasMessageContaining("changes a directory");
+        assertThatThrownBy(() -> load(text.getBytes(StandardCharsets.UTF_8)))
+                .hasMessageContaining("changes a directory");
     }
 
     @ParameterizedTest

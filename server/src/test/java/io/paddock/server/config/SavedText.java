@@ -33,7 +33,9 @@ public final class SavedText {
     public static byte[] random(String text, Random random) {
         String end = pick(random, "\n", "\r\n", "\r");
         StringBuilder saved = new StringBuilder();
-        text.lines().forEach(line -> saved.append(line).append(pick(random, "", " ", " \t")).append(end));
+        text.lines()
+                .forEach(line ->
+                        saved.append(line).append(pick(random, "", " ", " \t")).append(end));
         String whole = pick(random, saved.toString(), saved.toString().strip(), saved + end + " " + end);
         return pick(
                 random,

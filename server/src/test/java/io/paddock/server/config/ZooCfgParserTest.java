@@ -229,12 +229,13 @@ class ZooCfgParserTest {
 
         ParsedConfig plain = withUsers().parseMore(line);
         List<ParsedConfig> readings = new ArrayList<>(List.of(plain));
-        // The places that ZooKeeper ignores must not widen access.
+        // The places that ZooKeeper ignores must not widen access or change a directory.
         SettingDefinition row = SettingTable.get(key);
-        if (!row.controlsAccess()) {
+        boolean isGuarded = row.controlsAccess() || row.locatesData();
+        if (!isGuarded) {
             readings.add(withUsers().parseMore("zookeeper." + line));
         }
-        if (!row.controlsAccess() || row.place() != SettingDefinition.Place.FILE) {
+        if (!isGuarded || row.place() != SettingDefinition.Place.FILE) {
             readings.add(withUsers().property("zookeeper." + key, value).parseMore(""));
         }
 

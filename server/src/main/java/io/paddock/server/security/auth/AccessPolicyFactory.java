@@ -102,7 +102,6 @@ public final class AccessPolicyFactory {
     }
 
     private static Optional<JaasFile> clientSection(AuthSettings auth) throws IOException {
-        return SaslPolicy.configuration(auth.saslContext(), auth.jaasFile())
-                .filter(JaasFile::hasSection);
+        return SaslPolicy.configuration(auth.saslContext(), auth.jaasFile()).filter(JaasFile::hasSection);
     }
 }

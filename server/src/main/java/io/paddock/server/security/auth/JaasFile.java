@@ -146,7 +146,9 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
                     .filter(name -> name.replaceAll("\\P{ASCII}", "").equalsIgnoreCase(section))
                     .filter(name -> entries.getAppConfigurationEntry(name) != null)
                     .map(name -> "the section " + name
-                            + SettingValues.pastedCharacter(name).map(" with "::concat).orElse("")
+                            + SettingValues.pastedCharacter(name)
+                                    .map(" with "::concat)
+                                    .orElse("")
                             + ", which ZooKeeper ignores: remove it, or name it " + section)
                     .toList();
         }

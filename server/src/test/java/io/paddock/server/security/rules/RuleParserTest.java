@@ -40,7 +40,8 @@ final class RuleParserTest {
         for (String lineEnd : List.of("\n", "\r\n", "\r")) {
             String needed = encoding.startsWith("UTF-16") ? mark : "";
             for (String text : List.of(FILE, FILE + "\n", mark + FILE, FILE + "\n\u001a")) {
-                AccessRules read = PARSER.parse((needed + text).replace("\n", lineEnd).getBytes(Charset.forName(encoding)));
+                AccessRules read =
+                        PARSER.parse((needed + text).replace("\n", lineEnd).getBytes(Charset.forName(encoding)));
 
                 assertThat(read.all()).isEqualTo(RULES);
                 assertThat(read.isTrial()).isFalse();

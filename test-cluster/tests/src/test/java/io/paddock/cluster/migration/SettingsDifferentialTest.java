@@ -336,8 +336,11 @@ final class SettingsDifferentialTest {
         if (probe.name().matches("(?i).*(super|letAnySasl|whitelist).*")) {
             assertThat(ours).as("the grant of %s", variant).isIn("", "srvr");
         }
-        if (probe.name().matches("data(Log)?Dir") && !variant.predicted().written("dataDir").isEmpty()) {
-            assertThat(comparable(probe, ours)).as("the directory of %s", variant).isEqualTo(theirs);
+        if (probe.name().matches("data(Log)?Dir")
+                && !variant.predicted().written("dataDir").isEmpty()) {
+            assertThat(comparable(probe, ours))
+                    .as("the directory of %s", variant)
+                    .isEqualTo(theirs);
         }
         if (probe.name().endsWith("PortAddress")) {
             assertThat(ours).as("the address of %s", variant).isNotEqualTo("0.0.0.0");
