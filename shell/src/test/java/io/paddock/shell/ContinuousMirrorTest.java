@@ -159,7 +159,7 @@ class ContinuousMirrorTest {
         create("/to", CreateMode.PERSISTENT);
         create("/to/kafka", CreateMode.PERSISTENT);
         shell = new ShellUnderTest(Map.of("PADDOCK_SERVERS", address + chroot + "/to"));
-        String once = "mirror " + address + chroot + "/from / --yes --no-backup";
+        String once = "mirror " + address + chroot + "/from / --whole-tree --yes --no-backup";
         try (ShellUnderTest.Running mirror = shell.start("-c", once + " --continuous")) {
             shell.await("! Mirroring ");
             client.delete("/to/.provisioned", -1);

@@ -405,6 +405,9 @@ class SlipsTest {
             assertThat(run(false, line.split(" ", -1))).as(line).isNotEqualTo(ExitStatus.DONE);
             assertThat(printed.text()).as(line).contains("add --whole-tree");
         }
+        assertThat(run(false, "-s", servers + root + "/app", "mirror", servers + root + "/ann/app", "/", "--yes"))
+                .isNotEqualTo(ExitStatus.DONE);
+        assertThat(printed.text()).contains("add --whole-tree");
         assertThat(tree()).isEqualTo(before);
         assertThat(bob.exists(root + "-copy", false)).isNull();
 

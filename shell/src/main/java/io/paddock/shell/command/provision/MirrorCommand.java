@@ -6,6 +6,7 @@ import io.paddock.shell.command.Place;
 import io.paddock.shell.command.PlanWriter;
 import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.KeeperFailures;
@@ -27,7 +28,7 @@ public final class MirrorCommand implements ShellCommand {
     public Syntax syntax() {
         Syntax syntax = PlanWriter.options(ProvisionOptions.scope(Syntax.named(
                 "mirror", "Changes a subtree to match another, also on other servers. Leaves out ephemerals.")));
-        return ProvisionOptions.exposure(syntax)
+        return Slips.wholeTree(ProvisionOptions.exposure(syntax))
                 .flag("keep mirroring changes until stopped by Ctrl-C", "--continuous")
                 .flag("only print the plan", "--dry-run")
                 .flag("continue the sequence numbers of sequential znodes (the default)", "--numbers")
@@ -52,7 +53,7 @@ public final class MirrorCommand implements ShellCommand {
         if (!call.has("--continuous")) {
             try (Place from = Place.of(call, call.argument(0));
                     Place to = Place.of(call, call.argument(1))) {
-                refuseOverlap(call, from, to);
+                checkPlaces(call, from, to);
                 new MirrorTarget(call, writer, from, to).copyAll(MirrorSource.readOnce(call, from));
             }
             return;
@@ -70,7 +71,7 @@ public final class MirrorCommand implements ShellCommand {
     private void followUntilLost(Invocation call, PlanWriter writer) throws KeeperException, InterruptedException {
         try (Place from = Place.of(call, call.argument(0));
                 Place to = Place.of(call, call.argument(1))) {
-            refuseOverlap(call, from, to);
+            checkPlaces(call, from, to);
             follow(call, writer, from, to);
         } catch (ShellFailure failure) {
             goOnAfter(call, failure);
@@ -110,9 +111,13 @@ public final class MirrorCommand implements ShellCommand {
         }
     }
 
-    private static void refuseOverlap(Invocation call, Place from, Place to) throws InterruptedException {
+    private void checkPlaces(Invocation call, Place from, Place to) throws InterruptedException {
         if (from.isWithin(to) || to.isWithin(from)) {
             throw call.usage("The source and the target overlap");
+        }
+        // A mirror from one root to another is how a whole ensemble moves.
+        if (!hasCopied && !from.path().equals("/")) {
+            Slips.checkRoot(call, to);
         }
     }
 }
