@@ -7,18 +7,11 @@ package io.paddock.command;
  * @param requestedFormat the one that the operator wants
  * @param clusterId 0 if the state has none. A restore keeps it
  * @param lastRestore the outcome of the last restore
- * @param lastRestoreOfFormat3 the number that a {@link ControlRecord.RestoreUpload} must exceed to have an effect
  * @param lastPurge the number of the last {@link ControlRecord.Purge}, or 0
  * @param setback the last one, which the machine records by itself
  */
 public record ClusterMetadata(
-        int format,
-        int requestedFormat,
-        long clusterId,
-        RestoreOutcome lastRestore,
-        long lastRestoreOfFormat3,
-        long lastPurge,
-        Setback setback) {
+        int format, int requestedFormat, long clusterId, RestoreOutcome lastRestore, long lastPurge, Setback setback) {
 
     /**
      * The outcome of a restore.

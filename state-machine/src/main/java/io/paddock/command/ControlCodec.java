@@ -112,7 +112,6 @@ public final class ControlCodec {
                 format(origins, REQUESTED_FORMAT),
                 Math.max(0, origins.incarnationOf(CLUSTER_ID)),
                 isFormat3Later ? ofFormat3 : verified,
-                ofFormat3.upload(),
                 Math.max(0, origins.incarnationOf(PURGE)),
                 setback(origins));
     }

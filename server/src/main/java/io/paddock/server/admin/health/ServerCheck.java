@@ -161,7 +161,7 @@ final class ServerCheck {
                     "clock",
                     "The time in the log of server " + server.id() + " is " + Amounts.time(Duration.ofMillis(aheadMs))
                             + " ahead of the clock, so new znodes can get future times.",
-                    "Correct the clocks of all servers. Before format 8, also run the shell's `upgrade finalize`.");
+                    "Correct the clocks of all servers.");
         }
         long setbackMs = stats.get(Stat.LOG_SETBACK_MS).orElse(0);
         if (setbackMs > LOG_AHEAD_MS_MAX) {

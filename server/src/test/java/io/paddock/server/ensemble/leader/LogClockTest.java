@@ -31,7 +31,7 @@ class LogClockTest {
                 () -> TimeUnit.MILLISECONDS.toNanos(steadyMs),
                 TICK_MS,
                 () -> isConfirmed,
-                () -> new ClusterMetadata(EnsembleFormat.CURRENT, EnsembleFormat.CURRENT, 1, restore, -1, 0, setback));
+                () -> new ClusterMetadata(EnsembleFormat.CURRENT, EnsembleFormat.CURRENT, 1, restore, 0, setback));
     }
 
     /** Applies an entry, and returns its time. */

@@ -48,11 +48,20 @@ final class UnfinalizedEnsembleTest {
             upgraded.kill9();
             upgraded.install(Optional.empty());
             upgraded.start();
-            upgraded.awaitServing(soon());
+            assertServes(upgraded, data);
 
-            try (OfficialClient client = StoredData.connect(upgraded.connectString())) {
-                assertThat(StoredData.treeOf(client.zookeeper())).containsExactlyElementsOf(data.lines("tree"));
-            }
+            // Without data, the server passes through the older format while it catches up with a leader of 0.7.0.
+            upgraded.stop();
+            upgraded.wipe();
+            upgraded.start();
+            assertServes(upgraded, data);
+        }
+    }
+
+    private static void assertServes(ServerProcess server, StoredData data) throws Exception {
+        server.awaitServing(soon());
+        try (OfficialClient client = StoredData.connect(server.connectString())) {
+            assertThat(StoredData.treeOf(client.zookeeper())).containsExactlyElementsOf(data.lines("tree"));
         }
     }
 
