@@ -1,11 +1,10 @@
 package io.paddock.shell;
 
 import io.paddock.shell.file.InputFiles;
+import io.paddock.shell.file.SecretSource;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.session.EnsembleIdentity;
-import io.paddock.shell.session.SecretSource;
 import io.paddock.shell.session.ShellSession;
-import io.paddock.textfile.TextFile;
+import io.paddock.shell.tree.EnsembleIdentity;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,8 +51,7 @@ final class ProfileFile {
                         .filter(Path::isAbsolute)
                         .orElseGet(() -> home().resolve(".config"))
                         .resolve("paddock/profiles"));
-        List<String> lines =
-                InputFiles.readLeniently(file).lines().toList();
+        List<String> lines = InputFiles.readLeniently(file).lines().toList();
         String section = "";
         for (int at = 0; at < lines.size(); at++) {
             section = parse(trimmed(lines.get(at)), section, file + ":" + (at + 1));

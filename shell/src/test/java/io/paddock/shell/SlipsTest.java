@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.outcome.ExitStatus;
+import io.paddock.shell.session.SubtreeReader;
+import io.paddock.shell.session.SubtreeReader.Detail;
 import io.paddock.shell.session.WorkingPath;
 import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.SubtreeReader;
-import io.paddock.shell.tree.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

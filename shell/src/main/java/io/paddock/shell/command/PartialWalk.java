@@ -2,9 +2,9 @@ package io.paddock.shell.command;
 
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.session.SubtreeReader;
+import io.paddock.shell.session.SubtreeReader.Detail;
 import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.SubtreeReader;
-import io.paddock.shell.tree.SubtreeReader.Detail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

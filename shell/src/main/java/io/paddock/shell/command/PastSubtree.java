@@ -6,6 +6,7 @@ import io.paddock.past.PastRecord;
 import io.paddock.past.PastStatus;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.provision.Markers;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public record PastSubtree(
     /** Reads a whole subtree. Its secrets include those that the present markers above it list. */
     public static PastSubtree of(Invocation call, Place place, Moment at) throws KeeperException, InterruptedException {
         PastSubtree past = read(call, place.zooKeeper(), new PastQuery(PastQuery.Kind.TREE, place.path(), at));
-        past.markers.andAbove(place.zooKeeper(), place.path());
+        past.markers.andAbove(new ClientTree(place.zooKeeper()), place.path());
         return past;
     }
 

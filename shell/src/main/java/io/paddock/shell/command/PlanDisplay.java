@@ -4,6 +4,7 @@ import io.paddock.shell.provision.Markers;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PublicPlan;
 import io.paddock.shell.provision.RuleProtection;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,7 @@ public final class PlanDisplay {
         }
         Predicate<String> isRuled = path -> false;
         for (Side side : sides) {
-            RuleProtection rules = RuleProtection.of(side.zooKeeper(), side.root());
+            RuleProtection rules = RuleProtection.of(new ClientTree(side.zooKeeper()), side.root());
             // A rollback also deletes the parents of its root.
             isRuled = isRuled.or(path -> ZnodePaths.isWithin(plan.root(), path)
                     && rules.covers(ZnodePaths.under(side.root(), ZnodePaths.relative(plan.root(), path))));
@@ -56,7 +57,7 @@ public final class PlanDisplay {
         List<String> unreadable = new ArrayList<>();
         for (Side side : sides) {
             unreadable.addAll(Markers.of(List.of())
-                    .andAbove(side.zooKeeper(), side.root())
+                    .andAbove(new ClientTree(side.zooKeeper()), side.root())
                     .unreadable());
         }
         unreadable.forEach(marker -> notes.accept("--show-values shows no protected data, because this session may not"

@@ -8,8 +8,10 @@ import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.RollbackFile;
 import io.paddock.shell.provision.RuleProtection;
 import io.paddock.shell.provision.Scope;
-import io.paddock.shell.session.EnsembleIdentity;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.tree.Batches;
+import io.paddock.shell.tree.EnsembleIdentity;
+import io.paddock.shell.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -60,7 +62,7 @@ public final class PlanWriter {
     public Apply prepare(ZooKeeper zooKeeper, Scope scope, Plan plan, String revision)
             throws KeeperException, InterruptedException {
         Apply apply = Apply.prepare(
-                new Permissions(zooKeeper, scope.identities()),
+                new Permissions(new ClientTree(zooKeeper), scope.identities()),
                 scope,
                 plan,
                 ProvisionOptions.marker(call, scope, plan, revision),
@@ -72,7 +74,7 @@ public final class PlanWriter {
     public Apply prepareForReview(ZooKeeper zooKeeper, Scope scope, Plan plan)
             throws KeeperException, InterruptedException {
         Apply apply = Apply.prepare(
-                Permissions.assumed(zooKeeper, scope.identities()),
+                Permissions.assumed(new ClientTree(zooKeeper), scope.identities()),
                 scope,
                 plan,
                 ProvisionOptions.marker(call, scope, plan, ""),
@@ -84,7 +86,7 @@ public final class PlanWriter {
     /** Like {@link #prepare}, for a subtree that stays without an owner. */
     public Apply prepareWithoutMarker(ZooKeeper zooKeeper, Scope scope, Plan plan)
             throws KeeperException, InterruptedException {
-        Permissions permissions = new Permissions(zooKeeper, scope.identities());
+        Permissions permissions = new Permissions(new ClientTree(zooKeeper), scope.identities());
         int bytesMax = call.intValue("--batch-bytes", Batches.BYTES_MAX);
         return checked(plan, Apply.prepare(permissions, plan.changes(), plan.actual(), bytesMax));
     }
@@ -95,7 +97,7 @@ public final class PlanWriter {
         return checked(
                 plan,
                 Apply.prepareRestore(
-                        new Permissions(zooKeeper, scope.identities()),
+                        new Permissions(new ClientTree(zooKeeper), scope.identities()),
                         plan,
                         call.intValue("--batch-bytes", Batches.BYTES_MAX)));
     }
@@ -119,7 +121,7 @@ public final class PlanWriter {
         warnings.addAll(apply.warnings());
         List<String> open = new ArrayList<>(plan.openSecrets());
         if (!open.isEmpty()) {
-            open.removeIf(RuleProtection.of(apply.zooKeeper(), plan.root())::surelyCovers);
+            open.removeIf(RuleProtection.of(apply.tree(), plan.root())::surelyCovers);
         }
         open.forEach(path -> warnings.add(
                 "the secret " + path + " is readable without a login; protect it with $acl or $subtreeAcl"));
@@ -172,12 +174,12 @@ public final class PlanWriter {
         // The bar counts the changes that the user saw. Markers, parents and sequence numbers take more steps.
         int all = plan.changes().size();
         if (isBackupWanted) {
-            EnsembleIdentity identity = EnsembleIdentity.of(apply.zooKeeper(), plan.root());
+            EnsembleIdentity identity = apply.tree().identity(plan.root());
             Path backup = keepBackup(new RollbackFile.Target(servers, identity), scope, plan, apply);
             isBackupWanted = false;
             ApplyProgress.run(call, apply, all, backup);
             if (identity.clusterId().isEmpty()) {
-                rebind(backup, identity, apply.zooKeeper(), plan.root());
+                rebind(backup, identity, apply.tree(), plan.root());
             }
         } else {
             ApplyProgress.run(call, apply, all);
@@ -191,11 +193,10 @@ public final class PlanWriter {
     }
 
     /** The apply is complete, so a failure here must not look like one of the apply. */
-    private void rebind(Path backup, EnsembleIdentity before, ZooKeeper zooKeeper, String root)
-            throws InterruptedException {
+    private void rebind(Path backup, EnsembleIdentity before, Tree tree, String root) throws InterruptedException {
         try {
-            if (before.landmarks().isEmpty() || !before.isOf(zooKeeper, () -> true)) {
-                RollbackFile.rebind(backup, before, EnsembleIdentity.of(zooKeeper, root));
+            if (before.landmarks().isEmpty() || !tree.stillHas(before)) {
+                RollbackFile.rebind(backup, before, tree.identity(root));
             }
         } catch (IOException | KeeperException e) {
             call.output().remark("Warning: " + backup + " may not recognize its ensemble: " + e.getMessage());

@@ -14,6 +14,7 @@ import io.paddock.shell.provision.RuleProtection;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.provision.SourceFormat;
 import io.paddock.shell.provision.SourceReader;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.ShellSession;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
@@ -194,8 +195,8 @@ public final class ProvisionOptions {
         if (open.isEmpty() || call.has("--with-secrets")) {
             return;
         }
-        RuleProtection before = RuleProtection.of(from.zooKeeper(), from.path());
-        RuleProtection after = RuleProtection.of(to.zooKeeper(), to.path());
+        RuleProtection before = RuleProtection.of(new ClientTree(from.zooKeeper()), from.path());
+        RuleProtection after = RuleProtection.of(new ClientTree(to.zooKeeper()), to.path());
         for (PlanStep step : plan.changes()) {
             String original = ZnodePaths.under(from.path(), ZnodePaths.relative(to.path(), step.path()));
             if (open.contains(step.path()) && before.covers(original) && !after.surelyCovers(step.path())) {
@@ -213,24 +214,24 @@ public final class ProvisionOptions {
 
     public static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
-        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired), zooKeeper);
+        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired), new ClientTree(zooKeeper));
         NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
-        return planner.plan(numbered(call, desired), actual, planner.markers(zooKeeper, actual));
+        return planner.plan(numbered(call, desired), actual, planner.markers(new ClientTree(zooKeeper), actual));
     }
 
     /** Returns the plan for a part of the source, given as paths below its root. */
     public static Plan plan(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired, List<String> part)
             throws KeeperException, InterruptedException {
-        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired), zooKeeper);
-        NavigableMap<String, FetchedZnode> actual = planner.read(zooKeeper, part, desired);
-        return planner.plan(numbered(call, desired), actual, planner.markers(zooKeeper, actual));
+        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired), new ClientTree(zooKeeper));
+        NavigableMap<String, FetchedZnode> actual = planner.read(new ClientTree(zooKeeper), part, desired);
+        return planner.plan(numbered(call, desired), actual, planner.markers(new ClientTree(zooKeeper), actual));
     }
 
     public static Plan differences(Invocation call, ZooKeeper zooKeeper, Scope scope, DesiredTree desired)
             throws KeeperException, InterruptedException {
-        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired), zooKeeper);
+        Planner planner = new Planner(withRoom(call, zooKeeper, scope, desired), new ClientTree(zooKeeper));
         NavigableMap<String, FetchedZnode> actual = actual(call, zooKeeper, planner);
-        return planner.differences(desired, actual, planner.markers(zooKeeper, actual));
+        return planner.differences(desired, actual, planner.markers(new ClientTree(zooKeeper), actual));
     }
 
     /**
@@ -247,7 +248,8 @@ public final class ProvisionOptions {
     public static NavigableMap<String, FetchedZnode> actual(Invocation call, ZooKeeper zooKeeper, Planner planner)
             throws KeeperException, InterruptedException {
         try {
-            return planner.read(zooKeeper, count -> call.output().progress("Read " + count + " znodes"));
+            return planner.read(
+                    new ClientTree(zooKeeper), count -> call.output().progress("Read " + count + " znodes"));
         } finally {
             call.output().endProgress();
         }

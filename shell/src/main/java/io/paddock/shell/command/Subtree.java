@@ -1,10 +1,10 @@
 package io.paddock.shell.command;
 
 import io.paddock.shell.provision.Original;
+import io.paddock.shell.session.SubtreeReader;
+import io.paddock.shell.session.SubtreeReader.Detail;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
-import io.paddock.shell.tree.SubtreeReader;
-import io.paddock.shell.tree.SubtreeReader.Detail;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;

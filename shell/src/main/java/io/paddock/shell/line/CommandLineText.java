@@ -2,7 +2,6 @@ package io.paddock.shell.line;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Splits what is typed into commands and words, as a POSIX shell does.
@@ -19,8 +18,6 @@ import java.util.regex.Pattern;
  * <p>A line break never separates words. In a script, a quote ends on its own line; {@link EnteredLines} allows more.
  */
 public final class CommandLineText {
-    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@+:,./-][\\w@%+=:,./-]*");
-
     private CommandLineText() {}
 
     /**
@@ -28,7 +25,7 @@ public final class CommandLineText {
      * that a message offers for pasting goes through this method, because other clients choose the names of znodes.
      */
     public static String quoted(String word) {
-        return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+        return Quoting.quoted(word);
     }
 
     /** Returns the words of a command line. Empty for a blank line or a comment, which starts with {@code #}. */

@@ -25,7 +25,7 @@ public final class TerminalText {
     }
 
     /** Returns the same for UTF-8. A byte that is not part of a character is written like {@code \x9b}. */
-    static String of(byte[] bytes) {
+    public static String of(byte[] bytes) {
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer rest = ByteBuffer.wrap(bytes);
         CharBuffer decoded = CharBuffer.allocate(bytes.length);

@@ -2,12 +2,11 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.session.ServerExtension;
-import io.paddock.shell.session.ShellSession;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Batches;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodeKind;
 import io.paddock.shell.tree.ZnodePaths;
 import java.nio.charset.StandardCharsets;
@@ -24,7 +23,6 @@ import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 
@@ -42,7 +40,7 @@ public final class Apply {
     /** The default of {@code jute.maxbuffer}. */
     private static final int REQUEST_BYTES_USUAL = 0xfffff;
 
-    /** The bytes that {@link ShellSession#isWriteAllowed} adds for the path and the ACL, which a step counts itself. */
+    /** The bytes that {@link Tree#isWriteAllowed} adds for the path and the ACL, which a step counts itself. */
     private static final int REST_BYTES = 4096;
 
     private static final int ACL_ENTRY_BYTES = 12;
@@ -135,19 +133,19 @@ public final class Apply {
             throws KeeperException, InterruptedException {
         Map<String, FetchedZnode> existing = new HashMap<>(actual);
         Set<String> created = new HashSet<>();
-        List<PlanStep> steps = withParents(permissions.zooKeeper(), changes, existing, created);
+        List<PlanStep> steps = withParents(permissions.tree(), changes, existing, created);
         refuseRemainingChildren(steps, existing);
         Map<String, Integer> numbers = Sequences.missing(steps);
         boolean isAtOnce =
-                (isRestore || !numbers.isEmpty()) && ServerExtension.raisesSequences(permissions.zooKeeper());
+                (isRestore || !numbers.isEmpty()) && permissions.tree().raisesSequences();
         Apply apply = new Apply(
                 permissions,
                 bytesMax,
                 AclSchedule.of(permissions, steps, existing, numbers.keySet(), isAtOnce),
-                new DeletionGuard(permissions.zooKeeper(), steps, existing));
+                new DeletionGuard(permissions.tree(), steps, existing));
         Set<String> planned = changes.stream().map(PlanStep::path).collect(Collectors.toSet());
         steps.stream().filter(step -> !planned.contains(step.path())).forEach(apply.parents::add);
-        QuotaForecast quotas = new QuotaForecast(permissions.zooKeeper(), steps);
+        QuotaForecast quotas = new QuotaForecast(permissions.tree(), steps);
         int firstDeletion = (int) steps.stream()
                 .takeWhile(step -> step.kind() != PlanStep.Kind.DELETE)
                 .count();
@@ -158,7 +156,7 @@ public final class Apply {
         if (isAtOnce) {
             // The creations have taken theirs from the early numbers.
             Map<String, Integer> rest = isRestore ? apply.earlyNumbers : Sequences.targets(steps);
-            rest.forEach((path, next) -> apply.writes.add(Sequences.raising(path, next)));
+            rest.forEach((path, next) -> apply.writes.add(Sequences.raising(permissions.tree(), path, next)));
         } else {
             numbers.forEach((parent, count) -> {
                 String child = ZnodePaths.child(parent, Sequences.PASSING);
@@ -177,7 +175,7 @@ public final class Apply {
 
     /** Adds each parent to {@code existing}, or else to {@code created} and to the steps. */
     private static List<PlanStep> withParents(
-            ZooKeeper zooKeeper, List<PlanStep> changes, Map<String, FetchedZnode> existing, Set<String> created)
+            Tree tree, List<PlanStep> changes, Map<String, FetchedZnode> existing, Set<String> created)
             throws KeeperException, InterruptedException {
         List<PlanStep> steps = new ArrayList<>();
         for (PlanStep change : changes) {
@@ -192,7 +190,7 @@ public final class Apply {
             }
             String parent = ZnodePaths.parent(change.path());
             while (!existing.containsKey(parent) && !created.contains(parent)) {
-                Optional<FetchedZnode> found = withoutData(zooKeeper, parent);
+                Optional<FetchedZnode> found = withoutData(tree, parent);
                 if (found.isPresent()) {
                     existing.put(parent, found.get());
                 } else if (parent.equals("/")) {
@@ -211,11 +209,11 @@ public final class Apply {
     }
 
     /** Returns a znode if it exists. Its ACL is empty if this session may not read it. */
-    public static Optional<FetchedZnode> withoutData(ZooKeeper zooKeeper, String path)
+    public static Optional<FetchedZnode> withoutData(Tree tree, String path)
             throws KeeperException, InterruptedException {
         Stat stat = new Stat();
         try {
-            return Optional.of(new FetchedZnode(path, Content.NULL, zooKeeper.getACL(path, stat), stat));
+            return Optional.of(new FetchedZnode(path, Content.NULL, tree.getACL(path, stat), stat));
         } catch (KeeperException.NoAuthException closed) {
             return Optional.of(new FetchedZnode(path, Content.NULL, List.of(), stat));
         } catch (KeeperException.NoNodeException missing) {
@@ -270,7 +268,7 @@ public final class Apply {
         List<Op> ops = new ArrayList<>(List.of(kind.create(step.path(), content, acl)));
         for (String path : List.of(ZnodePaths.parent(step.path()), step.path())) {
             Optional.ofNullable(earlyNumbers.remove(path))
-                    .ifPresent(next -> ops.add(ServerExtension.raising(path, next)));
+                    .ifPresent(next -> ops.add(permissions.tree().raising(path, next)));
         }
         writes.add(new Batches.Step(ops, step.path(), content.size() + aclBytes));
     }
@@ -279,16 +277,16 @@ public final class Apply {
         writes.stream()
                 .max(Comparator.comparingInt(Batches.Step::size))
                 .filter(step -> step.size() > REQUEST_BYTES_USUAL)
-                .filter(step -> !ShellSession.isWriteAllowed(permissions.zooKeeper(), step.size() - REST_BYTES))
+                .filter(step -> !permissions.tree().isWriteAllowed(step.size() - REST_BYTES))
                 .ifPresent(step -> {
                     throw ShellFailure.refused(step.path() + " is too large: " + step.bytes()
                             + " bytes exceed the server's limit (jute.maxbuffer)");
                 });
     }
 
-    /** Returns the client that sends the requests. */
-    public ZooKeeper zooKeeper() {
-        return permissions.zooKeeper();
+    /** Returns the tree that gets the requests. */
+    public Tree tree() {
+        return permissions.tree();
     }
 
     /** Returns a sentence for each permission that the requests need, unless everybody has it. */
@@ -367,7 +365,7 @@ public final class Apply {
             deletions.check(transaction, done);
             progress.sending(done + transaction.size());
             try {
-                Batches.write(permissions.zooKeeper(), withRaisesLast(transaction), UNCUT, count -> {});
+                Batches.write(permissions.tree(), withRaisesLast(transaction), UNCUT, count -> {});
             } catch (Batches.Refused e) {
                 progress.written(done);
                 boolean isParentGone = e.reason().code() == KeeperException.Code.NONODE
@@ -408,8 +406,7 @@ public final class Apply {
         for (AclSchedule.Change change : changes) {
             progress.sending(done + 1);
             try {
-                // The client asks the list whether it contains null, which an immutable list refuses.
-                permissions.zooKeeper().setACL(change.path(), new ArrayList<>(change.acl()), change.version());
+                permissions.tree().setACL(change.path(), change.acl(), change.version());
             } catch (KeeperException e) {
                 if (UNANSWERED.contains(e.code())) {
                     throw KeeperFailures.of(e);

@@ -1,15 +1,8 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.output.Json;
-import io.paddock.shell.session.EnsembleIdentity;
-import io.paddock.shell.session.Profile;
-import io.paddock.shell.session.ShellSession;
-import java.net.InetSocketAddress;
-import java.util.Collections;
-import java.util.List;
+import io.paddock.shell.tree.EnsembleIdentity;
 import java.util.Optional;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.client.ConnectStringParser;
 
 /**
  * The ensemble that a saved plan or a rollback file belongs to.
@@ -43,56 +36,18 @@ public final class Binding {
         return file.textOf("profile");
     }
 
-    /**
-     * Returns nothing if a session is at the file's ensemble and chroot. Otherwise returns the end of a sentence that
-     * begins with the file and "is for" or "is from".
-     */
-    public Optional<String> mismatch(ShellSession session) throws KeeperException, InterruptedException {
-        SourceNode saved = file.children().get(FIELD);
-        if (servers().isEmpty()) {
-            return saved == null ? Optional.empty() : mismatchOfConsole(saved.textOf("clusterId"), session);
-        }
-        if (saved == null || !Profile.chroot(servers()).equals(session.chroot())) {
-            return session.isOn(servers())
-                    ? Optional.empty()
-                    : Optional.of(servers() + ", but this shell is connected to " + session.servers());
-        }
-
-        EnsembleIdentity identity = new EnsembleIdentity(
-                saved.textOf("clusterId"),
-                saved.textsOf("landmarks"),
-                number(saved.textOf("emptyAtZxid")),
-                number(saved.textOf("emptyAtMs")),
-                saved.textsOf("members"));
-        if (identity.isOf(session.zooKeeper(), () -> session.isOn(servers()) || isAlias(session))) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                servers() + identity.id().map(id -> " (ensemble " + id + ")").orElse("")
-                        + ", but this shell is connected to another ensemble at " + session.servers());
-    }
-
-    /** The console knows only the cluster ID. */
-    private static Optional<String> mismatchOfConsole(String clusterId, ShellSession session)
-            throws KeeperException, InterruptedException {
-        return EnsembleIdentity.hasId(session.zooKeeper(), clusterId)
-                ? Optional.empty()
-                : Optional.of("the ensemble " + clusterId + ", but this shell is connected to another one at "
-                        + session.servers());
+    /** Returns the identity of the ensemble, if the file has one. A file of the console has only the cluster ID. */
+    public Optional<EnsembleIdentity> identity() {
+        return Optional.ofNullable(file.children().get(FIELD))
+                .map(saved -> new EnsembleIdentity(
+                        saved.textOf("clusterId"),
+                        saved.textsOf("landmarks"),
+                        number(saved.textOf("emptyAtZxid")),
+                        number(saved.textOf("emptyAtMs")),
+                        saved.textsOf("members")));
     }
 
     private static long number(String text) {
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : -1;
-    }
-
-    private boolean isAlias(ShellSession session) {
-        return !Collections.disjoint(
-                resolved(session.addresses()), resolved(new ConnectStringParser(servers()).getServerAddresses()));
-    }
-
-    private static List<InetSocketAddress> resolved(List<InetSocketAddress> addresses) {
-        return addresses.stream()
-                .map(address -> new InetSocketAddress(address.getHostString(), address.getPort()))
-                .toList();
     }
 }

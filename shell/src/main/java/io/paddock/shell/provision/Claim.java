@@ -1,6 +1,6 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.line.CommandLineText;
+import io.paddock.shell.line.Quoting;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
@@ -260,7 +260,7 @@ final class Claim {
         if (marker.isEmpty()) {
             return sentence + "--adopt takes it over";
         }
-        String name = CommandLineText.quoted(owner);
+        String name = Quoting.quoted(owner);
         return sentence + "if that is this source, "
                 + (scope.declaration().name().isEmpty()
                         ? "add --source " + name

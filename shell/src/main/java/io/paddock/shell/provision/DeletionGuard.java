@@ -2,14 +2,13 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.tree.Batches;
 import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.SubtreeReader;
+import io.paddock.shell.tree.Tree;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -18,13 +17,13 @@ import org.apache.zookeeper.data.Stat;
  * <p>A deletion can only require a version, which shows neither a new ACL nor that the znode was created again.
  */
 final class DeletionGuard {
-    private final SubtreeReader reader;
+    private final Tree.Reader reader;
     private final Map<String, Stat> planned = new LinkedHashMap<>();
     private final Map<String, Long> overwritten = new LinkedHashMap<>();
     private boolean hasBegun;
 
-    DeletionGuard(ZooKeeper zooKeeper, List<PlanStep> steps, Map<String, FetchedZnode> existing) {
-        reader = new SubtreeReader(zooKeeper, SubtreeReader.Detail.STAT, any -> true, count -> {});
+    DeletionGuard(Tree tree, List<PlanStep> steps, Map<String, FetchedZnode> existing) {
+        reader = tree.statReader();
         for (PlanStep step : steps) {
             if (step.kind() == PlanStep.Kind.DELETE) {
                 planned.put(step.path(), existing.get(step.path()).stat());

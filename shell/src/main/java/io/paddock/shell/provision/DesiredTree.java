@@ -1,10 +1,11 @@
 package io.paddock.shell.provision;
 
+import io.paddock.shell.file.SecretSource;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.session.SecretSource;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodeKind;
 import io.paddock.shell.tree.ZnodePaths;
 import java.nio.file.Path;
@@ -25,7 +26,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.common.PathUtils;
 import org.apache.zookeeper.data.ACL;
 
@@ -176,14 +176,14 @@ public final class DesiredTree {
     }
 
     /** Returns the tree for a subtree that was read from an ensemble, with the same secrets. */
-    public static DesiredTree of(ZooKeeper zooKeeper, String root, Collection<FetchedZnode> read)
+    public static DesiredTree of(Tree tree, String root, Collection<FetchedZnode> read)
             throws KeeperException, InterruptedException {
         return of(
                 root,
                 read.stream()
                         .filter(znode -> !znode.isEphemeral() && !Marker.isWithinOne(znode.path()))
                         .toList(),
-                Markers.of(read).andAbove(zooKeeper, root));
+                Markers.of(read).andAbove(tree, root));
     }
 
     /** Returns the tree with exactly these znodes and all that a copy keeps of them. */

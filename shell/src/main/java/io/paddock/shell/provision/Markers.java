@@ -3,6 +3,7 @@ package io.paddock.shell.provision;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,8 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.data.Stat;
 
 /**
  * The markers in a subtree and above it.
@@ -54,13 +53,13 @@ public final class Markers {
     }
 
     /** Adds the markers above a path. One that this client may not read still has an owner. */
-    public Markers andAbove(ZooKeeper zooKeeper, String root) throws KeeperException, InterruptedException {
+    public Markers andAbove(Tree tree, String root) throws KeeperException, InterruptedException {
         String path = root;
         while (!path.equals("/")) {
             path = ZnodePaths.parent(path);
             String marker = ZnodePaths.child(path, Marker.NAME);
             try {
-                add(marker, Content.ofNullable(zooKeeper.getData(marker, false, new Stat())))
+                add(marker, tree.data(marker))
                         .filter(found -> !isUnclaimed(marker, found.ownership(), root))
                         .ifPresent(found -> {
                             ownersAbove.put(marker, found.source());

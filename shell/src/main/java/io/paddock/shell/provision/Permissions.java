@@ -1,9 +1,9 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodeKind;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
@@ -19,7 +19,6 @@ import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooDefs.Perms;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
@@ -36,7 +35,7 @@ public final class Permissions {
     private static final int NO_VERSION = -2;
     private static final List<ACL> OPEN = ZooDefs.Ids.OPEN_ACL_UNSAFE;
 
-    private final ZooKeeper zooKeeper;
+    private final Tree tree;
     private final List<Id> identities;
     private final boolean isAssuming;
     private final Map<List<Object>, Code> answers = new HashMap<>();
@@ -46,19 +45,19 @@ public final class Permissions {
     private final Set<String> granted = new HashSet<>();
 
     /** @param identities the digest identities of the session */
-    public Permissions(ZooKeeper zooKeeper, List<Id> identities) {
-        this(zooKeeper, identities, false);
+    public Permissions(Tree tree, List<Id> identities) {
+        this(tree, identities, false);
     }
 
-    private Permissions(ZooKeeper zooKeeper, List<Id> identities, boolean isAssuming) {
-        this.zooKeeper = zooKeeper;
+    private Permissions(Tree tree, List<Id> identities, boolean isAssuming) {
+        this.tree = tree;
         this.identities = List.copyOf(identities);
         this.isAssuming = isAssuming;
     }
 
     /** Returns the permissions of a user who has all that a plan needs, for a review. Its requests must not be sent. */
-    public static Permissions assumed(ZooKeeper zooKeeper, List<Id> identities) {
-        return new Permissions(zooKeeper, identities, true);
+    public static Permissions assumed(Tree tree, List<Id> identities) {
+        return new Permissions(tree, identities, true);
     }
 
     static boolean allowsAnyone(List<ACL> acl, int permissions) {
@@ -96,8 +95,8 @@ public final class Permissions {
         return (granted & permissions) == permissions;
     }
 
-    ZooKeeper zooKeeper() {
-        return zooKeeper;
+    Tree tree() {
+        return tree;
     }
 
     /** Returns whether the ACL alone shows that this session has all these permissions. */
@@ -158,7 +157,7 @@ public final class Permissions {
         }
         Code answer = ask(List.of("login"), () -> {
             if (deniesProbeBelow("/")) {
-                boolean hasUser = zooKeeper.whoAmI().stream().anyMatch(known -> LOGINS.contains(known.getAuthScheme()));
+                boolean hasUser = tree.whoAmI().stream().anyMatch(known -> LOGINS.contains(known.getAuthScheme()));
                 return hasUser ? Code.OK : Code.INVALIDACL;
             }
             return attempt(List.of(creation("/" + PROBE, ZooDefs.Ids.CREATOR_ALL_ACL)));
@@ -172,8 +171,7 @@ public final class Permissions {
             return true;
         }
         if (deniesProbeBelow("/")) {
-            return !kind.mode().isTTL()
-                    || "true".equals(ServerExtension.features(zooKeeper).get("ttl"));
+            return !kind.mode().isTTL() || "true".equals(tree.features().get("ttl"));
         }
         Code answer = ask(
                 List.of("supports", kind.mode()), () -> attempt(List.of(kind.create("/" + PROBE, Content.NULL, OPEN))));
@@ -196,7 +194,7 @@ public final class Permissions {
         List<Op> failing = new ArrayList<>(ops);
         failing.addAll(List.of(Op.check("/", 0), Op.check("/", 1)));
         try {
-            zooKeeper.multi(failing);
+            tree.multi(failing);
         } catch (KeeperException.UnimplementedException | KeeperException.MarshallingErrorException e) {
             return e.code();
         } catch (KeeperException e) {
@@ -214,12 +212,12 @@ public final class Permissions {
     /** Returns whether the server's access rules deny a probe below a znode, as they do next to a tenant's root. */
     private boolean deniesProbeBelow(String path) throws KeeperException, InterruptedException {
         if (hasAccessRules.isEmpty()) {
-            hasAccessRules = Optional.of(ServerExtension.hasAccessRules(zooKeeper));
+            hasAccessRules = Optional.of(tree.hasAccessRules());
         }
         if (!hasAccessRules.get() || ZnodePaths.innermost(granted, path).isPresent()) {
             return false;
         }
-        boolean isDenied = ServerExtension.liesBeyondGrants(zooKeeper, ServerExtension.serverPath(zooKeeper, path));
+        boolean isDenied = tree.liesBeyondGrants(tree.serverPath(path));
         if (!isDenied) {
             granted.add(path);
         }
@@ -236,7 +234,7 @@ public final class Permissions {
 
     private Code attemptAcl(FetchedZnode znode) throws KeeperException, InterruptedException {
         try {
-            zooKeeper.setACL(znode.path(), new ArrayList<>(znode.acl()), NO_VERSION);
+            tree.setACL(znode.path(), znode.acl(), NO_VERSION);
             return Code.OK;
         } catch (KeeperException.BadVersionException
                 | KeeperException.NoAuthException

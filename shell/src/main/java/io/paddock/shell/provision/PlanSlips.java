@@ -1,6 +1,6 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.line.CommandLineText;
+import io.paddock.shell.line.Quoting;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.ZnodePaths;
@@ -82,7 +82,7 @@ public final class PlanSlips {
             String meant = ZnodePaths.under(scope.root(), ZnodePaths.relative("/", typed));
             if (!ZnodePaths.isWithin(scope.root(), typed) && doomed.contains(meant)) {
                 throw ShellFailure.usage("--protect " + typed + " is outside " + scope.root()
-                        + ", so --prune would remove " + meant + "; write --protect " + CommandLineText.quoted(meant));
+                        + ", so --prune would remove " + meant + "; write --protect " + Quoting.quoted(meant));
             }
         }
     }

@@ -1,12 +1,11 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.line.CommandLineText;
+import io.paddock.shell.line.Quoting;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
-import io.paddock.shell.tree.SubtreeReader;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,7 +24,6 @@ import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
@@ -44,9 +42,9 @@ public final class Planner {
         this(scope, false);
     }
 
-    /** Creates a planner for the server of this client. */
-    public Planner(Scope scope, ZooKeeper target) throws KeeperException, InterruptedException {
-        this(scope, ServerExtension.raisesSequences(target));
+    /** Creates a planner for the server of this tree. */
+    public Planner(Scope scope, Tree target) throws KeeperException, InterruptedException {
+        this(scope, target.raisesSequences());
     }
 
     private Planner(Scope scope, boolean raisesAtOnce) {
@@ -59,13 +57,12 @@ public final class Planner {
     }
 
     /** Returns the current znodes below the root, without protected ones, and the marker. */
-    public NavigableMap<String, FetchedZnode> read(ZooKeeper zooKeeper, IntConsumer progress)
+    public NavigableMap<String, FetchedZnode> read(Tree tree, IntConsumer progress)
             throws KeeperException, InterruptedException {
         if (scope.isProtected(scope.root())) {
             throw ShellFailure.refused(scope.root() + " is protected");
         }
-        SubtreeReader reader =
-                new SubtreeReader(zooKeeper, SubtreeReader.Detail.ALL, path -> !scope.isProtected(path), progress);
+        Tree.Reader reader = tree.reader(path -> !scope.isProtected(path), progress);
         NavigableMap<String, FetchedZnode> actual = reader.readSubtrees(List.of(scope.root()));
         if (scope.hasMarkerOutside()) {
             actual.putAll(reader.readEach(List.of(scope.marker())));
@@ -80,10 +77,9 @@ public final class Planner {
      * @param part the paths below the root; with each path, all those above it
      * @param desired what the source has at these paths
      */
-    public NavigableMap<String, FetchedZnode> read(ZooKeeper zooKeeper, Collection<String> part, DesiredTree desired)
+    public NavigableMap<String, FetchedZnode> read(Tree tree, Collection<String> part, DesiredTree desired)
             throws KeeperException, InterruptedException {
-        SubtreeReader reader =
-                new SubtreeReader(zooKeeper, SubtreeReader.Detail.ALL, path -> !scope.isProtected(path), count -> {});
+        Tree.Reader reader = tree.reader(path -> !scope.isProtected(path), count -> {});
         NavigableMap<String, FetchedZnode> actual = reader.readEach(part.stream()
                 .map(path -> ZnodePaths.under(scope.root(), path))
                 .filter(path -> !scope.isProtected(path))
@@ -104,9 +100,9 @@ public final class Planner {
     }
 
     /** Returns the markers in the subtree, above it, and at the path of the scope. */
-    public Markers markers(ZooKeeper zooKeeper, NavigableMap<String, FetchedZnode> actual)
+    public Markers markers(Tree tree, NavigableMap<String, FetchedZnode> actual)
             throws KeeperException, InterruptedException {
-        Markers markers = Markers.of(actual.values()).andAbove(zooKeeper, scope.root());
+        Markers markers = Markers.of(actual.values()).andAbove(tree, scope.root());
         return actual.containsKey(scope.marker()) ? markers.and(actual.get(scope.marker())) : markers;
     }
 
@@ -467,7 +463,7 @@ public final class Planner {
             kept.addAll(List.of(path, owned));
             if (scope.isPruning()) {
                 warnings.add(owned + " stays, because the source '" + marker.source() + "' owns it; delete "
-                        + CommandLineText.quoted(path) + " to end that");
+                        + Quoting.quoted(path) + " to end that");
             }
         }));
         return kept;

@@ -2,6 +2,7 @@ package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.Collection;
 import java.util.HashSet;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /** The znodes that a plan has read and depends on, each with a stamp that changes when the znode does. */
@@ -28,7 +28,7 @@ final class Premises {
      * @param named the paths in the source
      */
     static Map<String, String> of(
-            ZooKeeper zooKeeper, Scope scope, Collection<String> named, NavigableMap<String, FetchedZnode> actual)
+            Tree tree, Scope scope, Collection<String> named, NavigableMap<String, FetchedZnode> actual)
             throws KeeperException, InterruptedException {
         Map<String, String> stamps = new TreeMap<>();
         Set<String> otherRoots = new HashSet<>();
@@ -52,18 +52,18 @@ final class Premises {
             FetchedZnode znode = actual.get(path);
             stamps.put(path, znode == null ? ABSENT : stamp(znode.stat()));
         }
-        addAbove(zooKeeper, scope.root(), stamps);
+        addAbove(tree, scope.root(), stamps);
         return stamps;
     }
 
     /** These show a new owner above, and another ensemble behind the same address. */
-    private static void addAbove(ZooKeeper zooKeeper, String root, Map<String, String> stamps)
+    private static void addAbove(Tree tree, String root, Map<String, String> stamps)
             throws KeeperException, InterruptedException {
         String path = root;
         while (!path.equals("/")) {
             path = ZnodePaths.parent(path);
             for (String above : List.of(path, ZnodePaths.child(path, Marker.NAME))) {
-                Optional<FetchedZnode> znode = Apply.withoutData(zooKeeper, above);
+                Optional<FetchedZnode> znode = Apply.withoutData(tree, above);
                 stamps.put(above, znode.map(found -> identity(found.stat())).orElse(ABSENT));
             }
         }

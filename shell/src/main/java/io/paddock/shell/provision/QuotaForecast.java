@@ -1,8 +1,8 @@
 package io.paddock.shell.provision;
 
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.session.HardQuota;
-import io.paddock.shell.session.ServerExtension;
+import io.paddock.shell.tree.HardQuota;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.HashMap;
 import java.util.List;
@@ -11,21 +11,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooKeeper;
 
 /** Counts writes in their order against the nearest hard quota, as servers do. Used by one thread. */
 final class QuotaForecast {
-    private final ZooKeeper zooKeeper;
+    private final Tree tree;
     private final Map<String, HardQuota> quotas;
 
     /** For each quota, the first write that exceeds it, in words. */
     private final Map<String, String> excesses = new TreeMap<>();
 
-    QuotaForecast(ZooKeeper zooKeeper, List<PlanStep> steps) throws KeeperException, InterruptedException {
+    QuotaForecast(Tree tree, List<PlanStep> steps) throws KeeperException, InterruptedException {
         Set<String> touched =
                 ZnodePaths.withThoseAbove(steps.stream().map(PlanStep::path).toList());
-        this.zooKeeper = zooKeeper;
-        this.quotas = new HashMap<>(HardQuota.read(zooKeeper, touched));
+        this.tree = tree;
+        this.quotas = new HashMap<>(tree.quotas(touched));
     }
 
     void add(PlanStep step) {
@@ -48,7 +47,7 @@ final class QuotaForecast {
 
     /** Fails if the server will reject a write. Returns warnings if it does not announce that it enforces quotas. */
     List<String> check() throws KeeperException, InterruptedException {
-        if (!excesses.isEmpty() && ServerExtension.enforcesQuotas(zooKeeper)) {
+        if (!excesses.isEmpty() && tree.enforcesQuotas()) {
             throw ShellFailure.refused(
                     String.join("; ", excesses.values()) + "; raise it with 'setquota', or delete znodes first");
         }

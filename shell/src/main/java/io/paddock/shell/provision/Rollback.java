@@ -3,6 +3,7 @@ package io.paddock.shell.provision;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodePaths;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Plans how to undo what an apply has written, and nothing else. Used once.
@@ -71,9 +71,9 @@ public final class Rollback {
     }
 
     /** Returns the plan. Fails if the user must decide on a znode that has changed. */
-    public Planned plan(ZooKeeper zooKeeper, Scope scope, NavigableMap<String, FetchedZnode> actual)
+    public Planned plan(Tree tree, Scope scope, NavigableMap<String, FetchedZnode> actual)
             throws KeeperException, InterruptedException {
-        Planner planner = new Planner(scope, zooKeeper);
+        Planner planner = new Planner(scope, tree);
         Optional<Marker> marker = planner.marker(actual);
         int written = writtenSteps(scope, actual);
         boolean isOwned = RollbackFile.isOwned(backup);
@@ -85,11 +85,11 @@ public final class Rollback {
                 .toList();
         List<PlanStep> changes = changes(undone, actual, planner);
         if (!journal.isComplete() && changes.stream().anyMatch(step -> isDeletion(step, root))) {
-            changes.addAll(emptyParents(zooKeeper, actual));
+            changes.addAll(emptyParents(tree, actual));
         }
         Set<String> secrets = secrets(marker, changes);
         // A later apply may have made a znode a secret.
-        Markers markers = planner.markers(zooKeeper, actual);
+        Markers markers = planner.markers(tree, actual);
         changes.replaceAll(step -> new PlanStep(
                 step.kind(),
                 step.path(),
@@ -244,12 +244,12 @@ public final class Rollback {
     }
 
     /** Returns the deletions of the parents that were created for the root, and adds them to the znodes. */
-    private List<PlanStep> emptyParents(ZooKeeper zooKeeper, Map<String, FetchedZnode> actual)
+    private List<PlanStep> emptyParents(Tree tree, Map<String, FetchedZnode> actual)
             throws KeeperException, InterruptedException {
         List<PlanStep> removals = new ArrayList<>();
         List<String> created = backup.textsOf("parents");
         for (String path = ZnodePaths.parent(root); created.contains(path); path = ZnodePaths.parent(path)) {
-            Optional<FetchedZnode> parent = Apply.withoutData(zooKeeper, path)
+            Optional<FetchedZnode> parent = Apply.withoutData(tree, path)
                     .filter(found -> found.stat().getNumChildren() == 1
                             && found.stat().getDataLength() == 0
                             && found.stat().getAversion() == 0);

@@ -1,6 +1,6 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.session.ServerExtension;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodePaths;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooKeeper;
 
 /** The znodes of a subtree that the server's access rules keep from clients without a login, whatever their ACLs are. */
 public final class RuleProtection {
@@ -29,14 +28,13 @@ public final class RuleProtection {
     }
 
     /** Asks the server for the rules that apply to this session, among which are those for everybody. */
-    public static RuleProtection of(ZooKeeper zooKeeper, String root) throws KeeperException, InterruptedException {
-        if (!ServerExtension.hasAccessRules(zooKeeper)) {
+    public static RuleProtection of(Tree tree, String root) throws KeeperException, InterruptedException {
+        if (!tree.hasAccessRules()) {
             return NONE;
         }
-        UnaryOperator<String> serverPath = path -> ServerExtension.serverPath(zooKeeper, path);
+        UnaryOperator<String> serverPath = path -> tree.serverPath(path);
         String request = HexFormat.of().formatHex(serverPath.apply(root).getBytes(StandardCharsets.UTF_8));
-        List<String> lines = new String(
-                        ServerExtension.readReserved(zooKeeper, "access/" + request), StandardCharsets.UTF_8)
+        List<String> lines = new String(tree.readReserved("access/" + request), StandardCharsets.UTF_8)
                 .lines()
                 .toList();
         if (!lines.contains("mode=enforce")) {

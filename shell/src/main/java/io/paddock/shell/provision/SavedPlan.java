@@ -3,10 +3,10 @@ package io.paddock.shell.provision;
 import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
-import io.paddock.shell.session.EnsembleIdentity;
 import io.paddock.shell.tree.Content;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +22,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
@@ -71,14 +70,13 @@ public final class SavedPlan {
     }
 
     /** Returns the contents of the file for a plan. */
-    public static String text(
-            ZooKeeper zooKeeper, Call call, Scope scope, Planned planned, Map<String, String> environment)
+    public static String text(Tree tree, Call call, Scope scope, Planned planned, Map<String, String> environment)
             throws KeeperException, InterruptedException {
         Plan plan = planned.plan();
         DesiredTree desired = planned.desired();
         List<String> secrets = List.copyOf(desired.secretSources());
         SavedSteps steps = new SavedSteps(scope, applier(scope), () -> desired);
-        List<PlanStep> shown = PublicPlan.of(plan, RuleProtection.of(zooKeeper, scope.root())::covers)
+        List<PlanStep> shown = PublicPlan.of(plan, RuleProtection.of(tree, scope.root())::covers)
                 .changes();
         List<Json> changes = new ArrayList<>();
         for (int i = 0; i < shown.size(); i++) {
@@ -102,10 +100,10 @@ public final class SavedPlan {
         // A shorter list deletes znodes even without --prune.
         plan.changes().forEach(change -> named.add(change.path()));
         Map<String, Json> stamps = new LinkedHashMap<>();
-        Premises.of(zooKeeper, scope, named, plan.actual()).forEach((path, at) -> stamps.put(path, Json.string(at)));
+        Premises.of(tree, scope, named, plan.actual()).forEach((path, at) -> stamps.put(path, Json.string(at)));
         Json json = plan.ownership()
                 .addedTo(header(call, scope))
-                .and(Binding.FIELD, Binding.json(EnsembleIdentity.of(zooKeeper, scope.root())))
+                .and(Binding.FIELD, Binding.json(tree.identity(scope.root())))
                 .and(
                         "secretSources",
                         Json.strings(secrets.stream().map(SavedPlan::portable).toList()))
@@ -247,12 +245,11 @@ public final class SavedPlan {
     }
 
     /** Fails if a znode that the plan has read is no longer the same. */
-    public void requireCurrent(ZooKeeper zooKeeper, Scope scope, NavigableMap<String, FetchedZnode> actual)
+    public void requireCurrent(Tree tree, Scope scope, NavigableMap<String, FetchedZnode> actual)
             throws KeeperException, InterruptedException {
         Map<String, String> stamps = new HashMap<>();
         field("read").children().forEach((path, stamp) -> stamps.put(path, stamp.text()));
-        Premises.requireEqual(
-                scope.root(), stamps, Premises.of(zooKeeper, scope, Premises.named(scope, stamps), actual));
+        Premises.requireEqual(scope.root(), stamps, Premises.of(tree, scope, Premises.named(scope, stamps), actual));
     }
 
     /**

@@ -1,8 +1,8 @@
 package io.paddock.shell.provision;
 
-import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.Batches;
 import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.Tree;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -164,8 +164,8 @@ public final class Sequences {
         return used;
     }
 
-    static Batches.Step raising(String path, int next) {
-        return new Batches.Step(ServerExtension.raising(path, next), path, 0);
+    static Batches.Step raising(Tree tree, String path, int next) {
+        return new Batches.Step(tree.raising(path, next), path, 0);
     }
 
     /** Returns the steps that use up numbers with a child that does not exist. No transaction leaves it behind. */

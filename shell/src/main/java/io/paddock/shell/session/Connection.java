@@ -76,10 +76,10 @@ final class Connection implements Watcher {
             return zooKeeper;
         }
         try {
-            if (!EnsembleIdentity.hasId(zooKeeper, profile.clusterId())) {
+            if (!Identities.hasId(zooKeeper, profile.clusterId())) {
                 throw ShellFailure.refused("The profile " + profile.name() + " is for the ensemble "
                         + profile.clusterId() + ", but " + settings.servers() + " leads to "
-                        + EnsembleIdentity.of(zooKeeper, "/").id().orElse("one without an ID")
+                        + Identities.of(zooKeeper, "/").id().orElse("one without an ID")
                         + "; nothing was changed. If that is the right one, correct cluster-id in the profile");
             }
         } catch (KeeperException e) {

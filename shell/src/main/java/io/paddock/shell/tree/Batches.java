@@ -9,7 +9,6 @@ import java.util.function.IntConsumer;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
-import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Writes many operations in order, in as few transactions as the size limit of a request allows.
@@ -118,13 +117,12 @@ public final class Batches {
     }
 
     /** Writes the steps; reports how many are done after each transaction. */
-    public static void write(ZooKeeper zooKeeper, List<Step> steps, Limit limit, IntConsumer progress)
+    public static void write(Tree tree, List<Step> steps, Limit limit, IntConsumer progress)
             throws Refused, KeeperException, InterruptedException {
         int done = 0;
         for (List<Step> part : cut(steps, limit)) {
             try {
-                zooKeeper.multi(
-                        part.stream().flatMap(step -> step.ops().stream()).toList());
+                tree.multi(part.stream().flatMap(step -> step.ops().stream()).toList());
             } catch (KeeperException e) {
                 throw refusal(part, done, e);
             }

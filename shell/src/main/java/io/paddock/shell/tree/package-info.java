@@ -1,6 +1,7 @@
 /**
- * Subtrees of znodes as values: their paths, their content, how they are read from a server and written to one.
+ * Subtrees of znodes as values: their paths and their content, and {@link Tree}, through which they are read and
+ * written.
  *
- * <p>Knows the official ZooKeeper client; no command, no file, no source of configuration.
+ * <p>Knows no client, no command, no file and no source of configuration.
  */
 package io.paddock.shell.tree;

@@ -24,6 +24,7 @@ import io.paddock.shell.provision.PlanStep;
 import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Restoration;
 import io.paddock.shell.provision.Scope;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
@@ -126,9 +127,9 @@ public final class RestoreCommand implements ShellCommand {
         long beginNanos = System.nanoTime();
         Earlier earlier = at.isPresent() ? fromPast(call, source, at.get()) : fromBackup(call, source);
         Scope scope = ProvisionOptions.scope(call, root, Scope.NO_OWNER).withDataBytesMax(Integer.MAX_VALUE);
-        Planner planner = new Planner(scope, client);
+        Planner planner = new Planner(scope, new ClientTree(client));
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, client, planner);
-        Markers markers = planner.markers(client, actual);
+        Markers markers = planner.markers(new ClientTree(client), actual);
         Function<DesiredTree, Plan> planning = tree -> new Restoration(earlier.czxidsAt(root), options)
                 .guard(planner.restoration(ProvisionOptions.numbered(call, tree), actual, markers), above);
         Plan plan = planning.apply(earlier.tree());
@@ -218,7 +219,7 @@ public final class RestoreCommand implements ShellCommand {
         if (root.equals("/")) {
             return List.of();
         }
-        return Apply.withoutData(client, ZnodePaths.parent(root))
+        return Apply.withoutData(new ClientTree(client), ZnodePaths.parent(root))
                 .orElseThrow(() -> ShellFailure.refused("The parent " + ZnodePaths.parent(root)
                         + " does not exist: restore that instead, or create it first"))
                 .acl();

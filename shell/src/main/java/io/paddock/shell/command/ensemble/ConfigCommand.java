@@ -6,7 +6,7 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.session.EnsembleIdentity;
+import io.paddock.shell.session.Identities;
 import io.paddock.shell.session.ShellWatchKind;
 import java.nio.charset.StandardCharsets;
 import org.apache.zookeeper.KeeperException;
@@ -56,7 +56,7 @@ public final class ConfigCommand implements ShellCommand {
     }
 
     private static void printId(Invocation call) throws KeeperException, InterruptedException {
-        String id = EnsembleIdentity.of(call.zooKeeper(), "/")
+        String id = Identities.of(call.zooKeeper(), "/")
                 .id()
                 .orElseThrow(() -> ShellFailure.refused(
                         "The ensemble has no cluster ID, and no readable znode to stand in for it; create one first"));

@@ -19,9 +19,10 @@ import io.paddock.shell.provision.Permissions;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanStep;
 import io.paddock.shell.provision.Planner;
+import io.paddock.shell.session.ClientTree;
+import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.tree.Batches;
 import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.SubtreeReader;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,7 +82,7 @@ public final class CopyCommand implements ShellCommand {
             NavigableMap<String, FetchedZnode> read = read(call, from);
             List<FetchedZnode> source =
                     Subtree.original(call, read.values(), ", or give the copy an open ACL with --open");
-            Markers markers = Markers.of(source).andAbove(from.zooKeeper(), from.path());
+            Markers markers = Markers.of(source).andAbove(new ClientTree(from.zooKeeper()), from.path());
             Plan plan = plan(call, to, DesiredTree.of(from.path(), source, markers));
             ProvisionOptions.refuseExposure(call, from, to, plan);
             Apply copy = prepare(call, to, plan.changes(), plan.actual());
@@ -130,11 +131,13 @@ public final class CopyCommand implements ShellCommand {
         }
         if (!isThere
                 && !call.has("-p")
-                && Apply.withoutData(target, ZnodePaths.parent(to.path())).isEmpty()) {
+                && Apply.withoutData(new ClientTree(target), ZnodePaths.parent(to.path()))
+                        .isEmpty()) {
             throw KeeperException.create(KeeperException.Code.NONODE, ZnodePaths.parent(to.path()));
         }
-        Planner planner =
-                new Planner(ProvisionOptions.scope(call, to.path(), "").withDataBytesMax(Integer.MAX_VALUE), target);
+        Planner planner = new Planner(
+                ProvisionOptions.scope(call, to.path(), "").withDataBytesMax(Integer.MAX_VALUE),
+                new ClientTree(target));
         return planner.copy(ProvisionOptions.numbered(call, desired), ProvisionOptions.actual(call, target, planner));
     }
 
@@ -187,7 +190,8 @@ public final class CopyCommand implements ShellCommand {
     private static Apply prepare(Invocation call, Place place, List<PlanStep> steps, Map<String, FetchedZnode> actual)
             throws KeeperException, InterruptedException {
         return Apply.prepare(
-                new Permissions(place.zooKeeper(), call.session().authenticatedIds()),
+                new Permissions(
+                        new ClientTree(place.zooKeeper()), call.session().authenticatedIds()),
                 steps,
                 actual,
                 Batches.BYTES_MAX);

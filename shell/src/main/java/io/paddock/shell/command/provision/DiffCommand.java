@@ -17,7 +17,8 @@ import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanText;
 import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Scope;
-import io.paddock.shell.tree.SubtreeReader.Detail;
+import io.paddock.shell.session.ClientTree;
+import io.paddock.shell.session.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,7 @@ public final class DiffCommand implements ShellCommand {
 
     private static DesiredTree read(Invocation call, Place right) throws KeeperException, InterruptedException {
         return DesiredTree.of(
-                right.zooKeeper(),
+                new ClientTree(right.zooKeeper()),
                 right.path(),
                 Subtree.read(
                                 call,

@@ -18,8 +18,9 @@ import io.paddock.shell.provision.Export;
 import io.paddock.shell.provision.ExportTarget;
 import io.paddock.shell.provision.Marker;
 import io.paddock.shell.provision.Markers;
+import io.paddock.shell.session.ClientTree;
+import io.paddock.shell.session.SubtreeReader.Detail;
 import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.SubtreeReader.Detail;
 import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -86,7 +87,7 @@ public final class ExportCommand implements ShellCommand {
                 markers = past.markers();
             } else {
                 read = read(call, place);
-                markers = Markers.of(read).andAbove(place.zooKeeper(), place.path());
+                markers = Markers.of(read).andAbove(new ClientTree(place.zooKeeper()), place.path());
             }
             if (record.isPresent()) {
                 markers.and(Subtree.read(call, place.zooKeeper(), record.get(), Detail.DATA, child -> false)

@@ -13,6 +13,7 @@ import io.paddock.shell.provision.DesiredTree;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.PlanText;
 import io.paddock.shell.provision.Scope;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
 import io.paddock.shell.tree.ZnodePaths;
@@ -53,7 +54,8 @@ final class MirrorTarget {
     /** Compares the whole target with the whole source. */
     void copyAll(Collection<FetchedZnode> source) throws KeeperException, InterruptedException {
 
-        DesiredTree desired = DesiredTree.of(from.zooKeeper(), from.path(), Subtree.original(call, source, ""));
+        DesiredTree desired =
+                DesiredTree.of(new ClientTree(from.zooKeeper()), from.path(), Subtree.original(call, source, ""));
         Plan plan = ProvisionOptions.plan(call, to.zooKeeper(), scope, desired);
         if (call.has("--continuous") && scope.isPruning() && plan.ownership().isPartial()) {
             call.output()
@@ -69,7 +71,7 @@ final class MirrorTarget {
         HiddenAcl.refuse(part.znodes(), "");
         List<FetchedZnode> withMarkers = new ArrayList<>(part.znodes());
         withMarkers.addAll(part.markers());
-        DesiredTree desired = DesiredTree.of(from.zooKeeper(), from.path(), withMarkers);
+        DesiredTree desired = DesiredTree.of(new ClientTree(from.zooKeeper()), from.path(), withMarkers);
         Plan plan = ProvisionOptions.plan(call, to.zooKeeper(), scope, desired, part.paths());
         part.paths().forEach(path -> extra.remove(ZnodePaths.under(to.path(), path)));
         write(plan, desired);

@@ -11,6 +11,7 @@ import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.SavedPlan;
 import io.paddock.shell.provision.Scope;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.tree.FetchedZnode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +58,7 @@ final class PlanFile {
         ProvisionOptions.useProfile(call, saved.binding().profile(), call.argument(0));
         boolean isReview = call.name().equals("plan") && !saved.applier().isEmpty();
         this.scope = saved.scope(isReview ? saved.applier() : call.session().authenticatedIds());
-        Optional<String> mismatch = saved.binding().mismatch(call.session());
+        Optional<String> mismatch = BindingMismatch.of(saved.binding(), call.session());
         if (mismatch.isPresent()) {
             throw ShellFailure.refused("The plan is for " + mismatch.get() + "; nothing was changed");
         }
@@ -111,7 +112,7 @@ final class PlanFile {
                 options,
                 planned.keptRevision().or(() -> call.value("--revision")).orElse(""));
         byte[] bytes = SavedPlan.text(
-                        call.zooKeeper(),
+                        new ClientTree(call.zooKeeper()),
                         typed,
                         planned.scope(),
                         new SavedPlan.Planned(planned.plan(), planned.desired()),
@@ -143,7 +144,7 @@ final class PlanFile {
         // This server may lag behind the one that has taken a hotfix.
         call.zooKeeper().sync("/");
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, call.zooKeeper(), new Planner(scope));
-        saved.requireCurrent(call.zooKeeper(), scope, actual);
+        saved.requireCurrent(new ClientTree(call.zooKeeper()), scope, actual);
         return actual;
     }
 

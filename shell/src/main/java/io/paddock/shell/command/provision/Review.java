@@ -8,6 +8,7 @@ import io.paddock.shell.provision.Apply;
 import io.paddock.shell.provision.Permissions;
 import io.paddock.shell.provision.Plan;
 import io.paddock.shell.provision.Scope;
+import io.paddock.shell.session.ClientTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,7 @@ record Review(Set<String> warnings, List<String> notes, Optional<ShellFailure> d
         boolean isReviewer = lack.isEmpty()
                 || scope.isDeclared()
                 || call.session().writes().isReadOnly()
-                || new Permissions(zooKeeper, scope.identities()).hasLogin();
+                || new Permissions(new ClientTree(zooKeeper), scope.identities()).hasLogin();
         if (isReviewer) {
             lack.ifPresent(failure -> notes.add("this session cannot apply the plan (" + failure.getMessage()
                     + "); if the source has auth in an ACL, name the user who will with --as"));

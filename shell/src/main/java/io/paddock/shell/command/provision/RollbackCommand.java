@@ -15,6 +15,7 @@ import io.paddock.shell.provision.Planner;
 import io.paddock.shell.provision.Rollback;
 import io.paddock.shell.provision.RollbackFile;
 import io.paddock.shell.provision.Scope;
+import io.paddock.shell.session.ClientTree;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -52,7 +53,9 @@ public final class RollbackCommand implements ShellCommand {
         // The apply may have written through another server, and its last request may have had no reply.
         call.zooKeeper().sync("/");
         Rollback.Planned planned = rollback.plan(
-                call.zooKeeper(), unnamed, ProvisionOptions.actual(call, call.zooKeeper(), new Planner(unnamed)));
+                new ClientTree(call.zooKeeper()),
+                unnamed,
+                ProvisionOptions.actual(call, call.zooKeeper(), new Planner(unnamed)));
         Scope scope = planned.scope();
         Plan plan = planned.plan();
         PlanWriter writer = new PlanWriter(call);
@@ -91,7 +94,7 @@ public final class RollbackCommand implements ShellCommand {
      * delete that.
      */
     private static void refuseElsewhere(Invocation call, Binding binding) throws KeeperException, InterruptedException {
-        Optional<String> mismatch = binding.mismatch(call.session());
+        Optional<String> mismatch = BindingMismatch.of(binding, call.session());
         if (mismatch.isPresent()) {
             boolean isAddressOfUse = !binding.servers().isEmpty()
                     && binding.profile().isEmpty()

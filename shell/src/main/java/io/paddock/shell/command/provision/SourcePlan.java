@@ -15,6 +15,7 @@ import io.paddock.shell.provision.RuleProtection;
 import io.paddock.shell.provision.Scope;
 import io.paddock.shell.provision.SourceFormat;
 import io.paddock.shell.provision.SourceReader;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.tree.FetchedZnode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ record SourcePlan(Scope scope, Plan plan, DesiredTree desired, Optional<String> 
         DesiredTree desired = source.tree();
         Scope typed = SourceScope.of(call, call.argument(0), source);
         Scope scope = ProvisionOptions.withRoom(call, call.zooKeeper(), typed, desired);
-        Planner planner = new Planner(scope, call.zooKeeper());
+        Planner planner = new Planner(scope, new ClientTree(call.zooKeeper()));
         NavigableMap<String, FetchedZnode> actual = ProvisionOptions.actual(call, call.zooKeeper(), planner);
         if (call.has("--rename-from")) {
             Plan plan = planner.renaming(call.value("--rename-from").orElseThrow(), actual);
@@ -59,12 +60,15 @@ record SourcePlan(Scope scope, Plan plan, DesiredTree desired, Optional<String> 
                     scope.withSource(scope.source(), origin), plan, desired, Optional.of(marker.revision()));
         }
         Plan plan = planner.plan(
-                ProvisionOptions.numbered(call, desired), actual, planner.markers(call.zooKeeper(), actual));
+                ProvisionOptions.numbered(call, desired),
+                actual,
+                planner.markers(new ClientTree(call.zooKeeper()), actual));
         Plan confirmed = planner.changedOverlays(actual)
                 .map(change -> confirmed(call, plan, change))
                 .orElse(plan);
         if (!plan.secrets().isEmpty()) {
-            PlanSlips.refuseOpenSecrets(desired, plan, RuleProtection.of(call.zooKeeper(), scope.root()));
+            PlanSlips.refuseOpenSecrets(
+                    desired, plan, RuleProtection.of(new ClientTree(call.zooKeeper()), scope.root()));
         }
         if (call.name().equals("plan")
                 && !call.has("--source")

@@ -8,19 +8,20 @@ import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.command.Table;
+import io.paddock.shell.file.SecretSource;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.provision.Permissions;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.Credential;
-import io.paddock.shell.session.SecretSource;
 import io.paddock.shell.session.ServerExtension;
+import io.paddock.shell.session.SubtreeReader.Detail;
 import io.paddock.shell.tree.AclText;
 import io.paddock.shell.tree.DigestHashes;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.HiddenAcl;
-import io.paddock.shell.tree.SubtreeReader.Detail;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -86,7 +87,8 @@ public final class AclCommand implements ShellCommand {
                 new AclPlan(
                         edit,
                         znodes,
-                        new Permissions(call.zooKeeper(), call.session().authenticatedIds())));
+                        new Permissions(
+                                new ClientTree(call.zooKeeper()), call.session().authenticatedIds())));
     }
 
     private static void check(Invocation call, String action) {

@@ -2,7 +2,7 @@ package io.paddock.shell.command.znode;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.OtherSession;
-import io.paddock.shell.tree.Parents;
+import io.paddock.shell.session.Parents;
 import io.paddock.shell.tree.ZnodePaths;
 import java.util.Comparator;
 import java.util.List;

@@ -8,9 +8,9 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.session.ServerExtension;
+import io.paddock.shell.session.SubtreeReader.Detail;
 import io.paddock.shell.tree.Batches;
 import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.SubtreeReader.Detail;
 import java.util.Collection;
 import org.apache.zookeeper.KeeperException;
 

@@ -6,7 +6,7 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.tree.Parents;
+import io.paddock.shell.session.Parents;
 import java.util.Objects;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;

@@ -2,9 +2,10 @@ package io.paddock.shell.command.znode;
 
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Json;
+import io.paddock.shell.session.ClientTree;
+import io.paddock.shell.session.Parents;
 import io.paddock.shell.tree.Batches;
 import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.Parents;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;
@@ -104,7 +105,7 @@ final class QuotaZnodes {
         List<Batches.Step> steps =
                 ops.stream().map(op -> new Batches.Step(op, op.getPath(), 0)).toList();
         try {
-            Batches.write(zooKeeper, steps, Batches.Limit.USUAL, done -> {});
+            Batches.write(new ClientTree(zooKeeper), steps, Batches.Limit.USUAL, done -> {});
         } catch (Batches.Refused e) {
             throw e.reason();
         }

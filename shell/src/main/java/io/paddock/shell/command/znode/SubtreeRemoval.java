@@ -3,6 +3,7 @@ package io.paddock.shell.command.znode;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.tree.Batches;
 import io.paddock.shell.tree.FetchedZnode;
 import io.paddock.shell.tree.ZnodePaths;
@@ -50,7 +51,7 @@ final class SubtreeRemoval {
             throws KeeperException, InterruptedException {
         try {
             Batches.write(
-                    zooKeeper,
+                    new ClientTree(zooKeeper),
                     steps,
                     limit,
                     done -> call.output().progress(doing + " " + done + " of " + steps.size() + " znodes"));

@@ -1,5 +1,6 @@
 package io.paddock.shell.session;
 
+import io.paddock.shell.tree.HardQuota;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,20 +15,18 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.ZooKeeper;
 
-/**
- * The room that the hard limits of a subtree leave.
- *
- * @param serverPath the root of the subtree, including the chroot
- */
-public record HardQuota(String serverPath, long znodesLeft, long bytesLeft) {
+/** Reads the hard quotas from the servers. */
+final class HardQuotas {
     private static final long UNLIMITED = Long.MAX_VALUE / 2;
+
+    private HardQuotas() {}
 
     /**
      * Returns the quotas that a client may read, by its own paths. The nearest one above its chroot has the path "/".
      *
      * @param wanted such paths of the subtrees to look at, with their ancestors
      */
-    public static Map<String, HardQuota> read(ZooKeeper zooKeeper, Set<String> wanted)
+    static Map<String, HardQuota> read(ZooKeeper zooKeeper, Set<String> wanted)
             throws KeeperException, InterruptedException {
         if (!(zooKeeper instanceof SizeCheckingClient client)) {
             return Map.of();
@@ -68,11 +67,6 @@ public record HardQuota(String serverPath, long znodesLeft, long bytesLeft) {
                 .map(full -> full.substring(0, (full + "/").indexOf('/', path.length() + 1)))
                 .distinct()
                 .toList();
-    }
-
-    /** Returns the room after a write. */
-    public HardQuota after(long moreZnodes, long moreBytes) {
-        return new HardQuota(serverPath, znodesLeft - moreZnodes, bytesLeft - moreBytes);
     }
 
     private static HardQuota of(SizeCheckingClient client, String path) throws KeeperException, InterruptedException {

@@ -1,6 +1,5 @@
-package io.paddock.shell.session;
+package io.paddock.shell.file;
 
-import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.outcome.ShellFailure;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,6 +1,10 @@
-package io.paddock.shell.tree;
+package io.paddock.shell.session;
 
-import io.paddock.shell.session.ServerExtension;
+import io.paddock.shell.tree.Content;
+import io.paddock.shell.tree.FetchedZnode;
+import io.paddock.shell.tree.Tree;
+import io.paddock.shell.tree.ZnodeKind;
+import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -27,7 +31,7 @@ import org.apache.zookeeper.data.Stat;
  *
  * <p>A znode that goes while the subtree is read is left out, but for the topmost. Used by one thread.
  */
-public final class SubtreeReader {
+public final class SubtreeReader implements Tree.Reader {
     private static final int REQUESTS_MAX = 200;
 
     /** How much is asked of each znode. */
@@ -88,13 +92,13 @@ public final class SubtreeReader {
         return found;
     }
 
-    /** Returns the znodes of those subtrees that exist. */
+    @Override
     public NavigableMap<String, FetchedZnode> readSubtrees(Collection<String> roots)
             throws KeeperException, InterruptedException {
         return read(roots, true);
     }
 
-    /** Returns those of the znodes that exist, without their children. */
+    @Override
     public NavigableMap<String, FetchedZnode> readEach(Collection<String> paths)
             throws KeeperException, InterruptedException {
         return read(paths, false);

@@ -1,5 +1,6 @@
 package io.paddock.shell.session;
 
+import io.paddock.shell.tree.EnsembleIdentity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -8,40 +9,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
-/**
- * The facts that distinguish an ensemble from another one at the same address. Reading them needs no write.
- *
- * <p>ZooKeeper has no cluster ID. Its stand-in is a <i>landmark</i>: a znode with the zxid and the millisecond of its
- * creation. Paddock's landmarks count too, because a migration and its rollback keep them.
- *
- * @param clusterId empty if the server announces none
- * @param landmarks each as {@code CZXID-CTIME@PATH}, without a chroot, the most specific one first
- * @param emptyAtZxid a zxid at which the ensemble had no znodes, or -1
- * @param emptyAtMs the time of that on this machine, or -1
- * @param members the lines of the membership, which distinguish an ensemble from a copy of its data
- */
-public record EnsembleIdentity(
-        String clusterId, List<String> landmarks, long emptyAtZxid, long emptyAtMs, List<String> members) {
-    private static final Pattern LANDMARK = Pattern.compile("\\p{XDigit}+-\\p{XDigit}+@/.+");
-    private static final Pattern CLUSTER_ID = Pattern.compile("\\p{XDigit}{16}");
-
+/** Reads the {@link EnsembleIdentity} from the servers, and compares a saved one with them. */
+public final class Identities {
     /** A longer listing may not fit into a reply. */
     private static final int LISTED_MAX = 2_000;
 
     private static final int CANDIDATES_MAX = 12;
     private static final int TOP_LANDMARKS_MAX = 3;
 
-    /** Copies the lists. */
-    public EnsembleIdentity {
-        landmarks = List.copyOf(landmarks);
-        members = List.copyOf(members);
-    }
+    private Identities() {}
 
     /** Reads the identity with a client of this shell. The first landmarks are this znode and those above it. */
     public static EnsembleIdentity of(ZooKeeper client, String root) throws KeeperException, InterruptedException {
@@ -64,20 +45,10 @@ public record EnsembleIdentity(
                 members(own));
     }
 
-    /** Returns whether a text has the form of {@link #id}. */
-    public static boolean isId(String text) {
-        return CLUSTER_ID.matcher(text).matches() || LANDMARK.matcher(text).matches();
-    }
-
-    /** Returns the cluster ID or its stand-in. An empty ZooKeeper has neither. */
-    public Optional<String> id() {
-        return clusterId.isEmpty() ? landmarks.stream().findFirst() : Optional.of(clusterId);
-    }
-
-    /** Returns whether the ensemble of a client of this shell has this {@link #id}. */
+    /** Returns whether the ensemble of a client of this shell has this {@link EnsembleIdentity#id}. */
     public static boolean hasId(ZooKeeper client, String id) throws KeeperException, InterruptedException {
         SizeCheckingClient own = (SizeCheckingClient) client;
-        return LANDMARK.matcher(id).matches()
+        return EnsembleIdentity.isLandmark(id)
                 ? landmarkAt(own, pathOf(id)).equals(Optional.of(id))
                 : clusterId(own).equalsIgnoreCase(id);
     }
@@ -87,30 +58,32 @@ public record EnsembleIdentity(
      *
      * @param isAtSameAddress whether it uses an address at which this identity was read
      */
-    public boolean isOf(ZooKeeper client, BooleanSupplier isAtSameAddress)
+    public static boolean isOf(EnsembleIdentity identity, ZooKeeper client, BooleanSupplier isAtSameAddress)
             throws KeeperException, InterruptedException {
         SizeCheckingClient own = (SizeCheckingClient) client;
         String present = clusterId(own);
-        if (!clusterId.isEmpty() && !present.isEmpty()) {
-            return clusterId.equals(present);
+        if (!identity.clusterId().isEmpty() && !present.isEmpty()) {
+            return identity.clusterId().equals(present);
         }
         // This server may lag behind the one that has shown the landmarks.
         client.sync("/");
-        if (landmarks.isEmpty()) {
+        if (identity.landmarks().isEmpty()) {
             return oldestAtTheTop(own).stream()
-                            .allMatch(landmark -> czxidOf(landmark) > emptyAtZxid && ctimeOf(landmark) >= emptyAtMs)
+                            .allMatch(landmark -> czxidOf(landmark) > identity.emptyAtZxid()
+                                    && ctimeOf(landmark) >= identity.emptyAtMs())
                     && isAtSameAddress.getAsBoolean();
         }
-        for (String landmark : landmarks) {
+        for (String landmark : identity.landmarks()) {
             Optional<String> now = landmarkAt(own, pathOf(landmark));
             if (now.isPresent()) {
-                return now.get().equals(landmark) && (hasMemberOf(members(own)) || isAtSameAddress.getAsBoolean());
+                return now.get().equals(landmark)
+                        && (shareMember(identity.members(), members(own)) || isAtSameAddress.getAsBoolean());
             }
         }
         return false;
     }
 
-    private boolean hasMemberOf(List<String> others) {
+    private static boolean shareMember(List<String> members, List<String> others) {
         return members.equals(others) || !Collections.disjoint(members, others);
     }
 
@@ -134,7 +107,7 @@ public record EnsembleIdentity(
             landmarkAt(client, "/" + name).ifPresent(found::add);
         }
         return found.stream()
-                .sorted(Comparator.comparingLong(EnsembleIdentity::czxidOf))
+                .sorted(Comparator.comparingLong(Identities::czxidOf))
                 .limit(TOP_LANDMARKS_MAX)
                 .toList();
     }
