@@ -15,6 +15,7 @@
     <module>raft/ratis</module>
     <module>raft</module>
     <module>server</module>
+    <module>provision</module>
     <module>shell</module>
     <module>examples/java</module>
     <!-- Maven starts the modules that are ready in this order, and these take longest. -->

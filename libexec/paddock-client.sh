@@ -12,7 +12,7 @@ is_shell_built() {
   [ -f "$PADDOCK_ROOT/pom.xml" ] || return 0
   reference=$JAR
   if [ "$SHELL_TARGET/.built" -nt "$JAR" ]; then reference=$SHELL_TARGET/.built; fi
-  [ -z "$(find "$PADDOCK_ROOT/pom.xml" "$PADDOCK_ROOT"/{formats,shell}/{pom.xml,src/main} -newer "$reference" -print -quit)" ]
+  [ -z "$(find "$PADDOCK_ROOT/pom.xml" "$PADDOCK_ROOT"/{formats,provision,shell}/{pom.xml,src/main} -newer "$reference" -print -quit)" ]
 }
 
 build_shell() {

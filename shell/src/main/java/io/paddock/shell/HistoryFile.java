@@ -1,6 +1,6 @@
 package io.paddock.shell;
 
-import io.paddock.shell.file.OwnerOnlyFiles;
+import io.paddock.provision.file.OwnerOnlyFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.output.Output;
 import java.io.IOException;

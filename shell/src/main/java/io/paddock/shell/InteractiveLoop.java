@@ -1,12 +1,12 @@
 package io.paddock.shell;
 
+import io.paddock.provision.text.TerminalText;
 import io.paddock.shell.command.CommandHistory;
 import io.paddock.shell.command.dispatch.CommandRunner;
 import io.paddock.shell.line.EnteredLines;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
-import io.paddock.shell.output.TerminalText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

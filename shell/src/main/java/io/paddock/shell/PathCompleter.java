@@ -1,8 +1,8 @@
 package io.paddock.shell;
 
+import io.paddock.provision.text.TerminalText;
 import io.paddock.shell.command.ExpectedWord;
 import io.paddock.shell.command.dispatch.CommandTable;
-import io.paddock.shell.output.TerminalText;
 import io.paddock.shell.session.ShellSession;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,10 +1,10 @@
 package io.paddock.shell;
 
-import io.paddock.shell.file.InputFiles;
-import io.paddock.shell.file.SecretSource;
+import io.paddock.provision.file.InputFiles;
+import io.paddock.provision.file.SecretSource;
+import io.paddock.provision.tree.EnsembleIdentity;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.ShellSession;
-import io.paddock.shell.tree.EnsembleIdentity;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;

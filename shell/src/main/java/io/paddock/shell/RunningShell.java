@@ -1,9 +1,9 @@
 package io.paddock.shell;
 
+import io.paddock.provision.file.SecretSource;
 import io.paddock.shell.command.CommandHistory;
 import io.paddock.shell.command.CommandHost;
 import io.paddock.shell.command.dispatch.CommandRunner;
-import io.paddock.shell.file.SecretSource;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;

@@ -1,14 +1,14 @@
 package io.paddock.shell;
 
+import io.paddock.provision.file.InputFiles;
+import io.paddock.provision.text.TerminalText;
 import io.paddock.shell.command.dispatch.CommandRunner;
-import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.output.OutputFormat;
 import io.paddock.shell.output.Sink;
-import io.paddock.shell.output.TerminalText;
 import io.paddock.shell.program.ExitHook;
 import io.paddock.shell.session.ConnectSettings;
 import io.paddock.shell.session.ShellSession;

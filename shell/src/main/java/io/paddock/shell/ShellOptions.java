@@ -1,9 +1,9 @@
 package io.paddock.shell;
 
-import io.paddock.shell.file.FalseBlanks;
-import io.paddock.shell.file.InputFiles;
-import io.paddock.shell.file.PropertiesFile;
-import io.paddock.shell.file.SecretSource;
+import io.paddock.provision.file.FalseBlanks;
+import io.paddock.provision.file.InputFiles;
+import io.paddock.provision.file.PropertiesFile;
+import io.paddock.provision.file.SecretSource;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.line.CommandOption;
 import io.paddock.shell.line.ParsedWords;

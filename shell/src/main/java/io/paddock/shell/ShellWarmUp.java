@@ -1,7 +1,7 @@
 package io.paddock.shell;
 
+import io.paddock.provision.SourceReader;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.provision.SourceReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,11 +1,11 @@
 package io.paddock.shell;
 
+import io.paddock.provision.text.TerminalText;
 import io.paddock.shell.command.ExpectedWord;
 import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
-import io.paddock.shell.output.TerminalText;
 import io.paddock.shell.session.ShellSession;
 import java.util.ArrayList;
 import java.util.List;

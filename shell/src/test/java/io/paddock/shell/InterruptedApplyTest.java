@@ -2,9 +2,9 @@ package io.paddock.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.provision.tree.AclText;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.ExitStatus;
-import io.paddock.shell.tree.AclText;
-import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.paddock.shell;
 
-import io.paddock.shell.tree.AclText;
+import io.paddock.provision.tree.AclText;
 import java.nio.charset.StandardCharsets;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package io.paddock.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.shell.tree.ZnodePaths;
+import io.paddock.provision.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,13 +2,13 @@ package io.paddock.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.session.SubtreeReader.Detail;
 import io.paddock.shell.session.WorkingPath;
-import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.ZnodePaths;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.paddock.shell.command;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.provision.Apply;
+import io.paddock.provision.Journal;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.Apply;
-import io.paddock.shell.provision.Journal;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.paddock.shell.command;
 
-import io.paddock.shell.output.Json;
+import io.paddock.provision.text.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.ServerExtension;
 import java.nio.charset.StandardCharsets;

@@ -1,10 +1,10 @@
 package io.paddock.shell.command;
 
+import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.session.SubtreeReader.Detail;
-import io.paddock.shell.tree.FetchedZnode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

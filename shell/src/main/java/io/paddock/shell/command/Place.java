@@ -1,8 +1,8 @@
 package io.paddock.shell.command;
 
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.OtherSession;
-import io.paddock.shell.tree.ZnodePaths;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package io.paddock.shell.command;
 
-import io.paddock.shell.provision.Markers;
-import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.PublicPlan;
-import io.paddock.shell.provision.RuleProtection;
+import io.paddock.provision.Markers;
+import io.paddock.provision.Plan;
+import io.paddock.provision.PublicPlan;
+import io.paddock.provision.RuleProtection;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.session.ClientTree;
-import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,17 +1,17 @@
 package io.paddock.shell.command;
 
+import io.paddock.provision.Apply;
+import io.paddock.provision.Permissions;
+import io.paddock.provision.Plan;
+import io.paddock.provision.RollbackFile;
+import io.paddock.provision.RuleProtection;
+import io.paddock.provision.Scope;
+import io.paddock.provision.tree.Batches;
+import io.paddock.provision.tree.EnsembleIdentity;
+import io.paddock.provision.tree.Tree;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.Apply;
-import io.paddock.shell.provision.Permissions;
-import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.RollbackFile;
-import io.paddock.shell.provision.RuleProtection;
-import io.paddock.shell.provision.Scope;
 import io.paddock.shell.session.ClientTree;
-import io.paddock.shell.tree.Batches;
-import io.paddock.shell.tree.EnsembleIdentity;
-import io.paddock.shell.tree.Tree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

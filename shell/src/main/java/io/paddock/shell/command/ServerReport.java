@@ -1,7 +1,7 @@
 package io.paddock.shell.command;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.ShellSession;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.paddock.shell.command;
 
-import io.paddock.shell.provision.Original;
+import io.paddock.provision.Original;
+import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.HiddenAcl;
 import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.session.SubtreeReader.Detail;
-import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.HiddenAcl;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,5 +1,6 @@
 package io.paddock.shell.line;
 
+import io.paddock.provision.text.Quoting;
 import java.util.ArrayList;
 import java.util.List;
 

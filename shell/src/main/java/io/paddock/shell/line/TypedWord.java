@@ -1,6 +1,6 @@
 package io.paddock.shell.line;
 
-import io.paddock.shell.file.FalseBlanks;
+import io.paddock.provision.file.FalseBlanks;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,7 @@
 package io.paddock.shell.output;
 
+import io.paddock.provision.text.Json;
+import io.paddock.provision.text.TerminalText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;

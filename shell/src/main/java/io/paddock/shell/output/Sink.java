@@ -1,5 +1,6 @@
 package io.paddock.shell.output;
 
+import io.paddock.provision.text.TerminalText;
 import java.io.PrintStream;
 import java.util.function.BooleanSupplier;
 

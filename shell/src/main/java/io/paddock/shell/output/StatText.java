@@ -1,5 +1,6 @@
 package io.paddock.shell.output;
 
+import io.paddock.provision.text.Json;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

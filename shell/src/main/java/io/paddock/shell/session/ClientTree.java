@@ -1,9 +1,9 @@
 package io.paddock.shell.session;
 
-import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.EnsembleIdentity;
-import io.paddock.shell.tree.HardQuota;
-import io.paddock.shell.tree.Tree;
+import io.paddock.provision.tree.Content;
+import io.paddock.provision.tree.EnsembleIdentity;
+import io.paddock.provision.tree.HardQuota;
+import io.paddock.provision.tree.Tree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.paddock.shell.session;
 
-import io.paddock.shell.tree.HardQuota;
+import io.paddock.provision.tree.HardQuota;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,6 +1,6 @@
 package io.paddock.shell.session;
 
-import io.paddock.shell.tree.ZnodePaths;
+import io.paddock.provision.tree.ZnodePaths;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.paddock.shell.session;
 
-import io.paddock.shell.tree.EnsembleIdentity;
+import io.paddock.provision.tree.EnsembleIdentity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.paddock.shell.session;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.provision.text.Json;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,10 +1,10 @@
 package io.paddock.shell.session;
 
-import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.Tree;
-import io.paddock.shell.tree.ZnodeKind;
-import io.paddock.shell.tree.ZnodePaths;
+import io.paddock.provision.tree.Content;
+import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.Tree;
+import io.paddock.provision.tree.ZnodeKind;
+import io.paddock.provision.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.paddock.shell.snapshot;
 
 import io.paddock.backupfile.BackupDescription;
 import io.paddock.backupfile.ZooKeeperSnapshot;
-import io.paddock.shell.file.OwnerOnlyFiles;
+import io.paddock.provision.file.OwnerOnlyFiles;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.paddock.shell.command.backup;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.OperatorRequest;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.OtherSession;
 import java.util.List;

@@ -2,15 +2,15 @@ package io.paddock.shell.command.backup;
 
 import io.paddock.backupfile.BackupDescription;
 import io.paddock.backupfile.BackupWriter;
+import io.paddock.provision.file.TargetFile;
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.OperatorRequest;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.file.TargetFile;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.snapshot.BackupInput;
 import io.paddock.shell.snapshot.Subtrees;

@@ -1,6 +1,7 @@
 package io.paddock.shell.command.backup;
 
 import io.paddock.backupfile.BackupDescription;
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.ByteSizes;
 import io.paddock.shell.command.EnsembleServers;
 import io.paddock.shell.command.Invocation;
@@ -9,7 +10,6 @@ import io.paddock.shell.command.ServerReport;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.snapshot.BackupInput;

@@ -1,5 +1,6 @@
 package io.paddock.shell.command.dispatch;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.CommandHost;
 import io.paddock.shell.command.FullDisks;
 import io.paddock.shell.command.Invocation;
@@ -10,7 +11,6 @@ import io.paddock.shell.line.ParsedWords;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.WriteGate;
 import java.util.List;

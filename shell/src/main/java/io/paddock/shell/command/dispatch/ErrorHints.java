@@ -1,11 +1,11 @@
 package io.paddock.shell.command.dispatch;
 
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.ServerExtension;
-import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -1,10 +1,10 @@
 package io.paddock.shell.command.dispatch;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import java.util.List;
 
 /** Lists the commands, or explains one. */

@@ -1,10 +1,10 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.session.Identities;
 import io.paddock.shell.session.ShellWatchKind;

@@ -1,9 +1,9 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Durations;
 import io.paddock.shell.command.OperatorRequest;
 import io.paddock.shell.command.Table;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.session.ShellSession;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,5 +1,7 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.EnsembleServers;
 import io.paddock.shell.command.FullDisks;
 import io.paddock.shell.command.HealthReport;
@@ -11,9 +13,7 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
-import io.paddock.shell.tree.ZnodePaths;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.EnsembleServers;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.OperatorRequest;
@@ -7,7 +8,6 @@ import io.paddock.shell.command.ServerReport;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.session.OtherSession;
 import java.util.List;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.provision.file.InputFiles;
+import io.paddock.provision.file.PropertiesFile;
+import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.Content;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.file.InputFiles;
-import io.paddock.shell.file.PropertiesFile;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.tree.Content;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

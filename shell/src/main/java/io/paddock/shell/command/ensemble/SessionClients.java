@@ -1,8 +1,8 @@
 package io.paddock.shell.command.ensemble;
 
 import io.paddock.clients.SessionClient;
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.OperatorRequest;
-import io.paddock.shell.output.Json;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

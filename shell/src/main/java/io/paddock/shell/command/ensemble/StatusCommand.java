@@ -1,5 +1,6 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.ByteSizes;
 import io.paddock.shell.command.EnsembleServers;
 import io.paddock.shell.command.Invocation;
@@ -10,7 +11,6 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.command.Table;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

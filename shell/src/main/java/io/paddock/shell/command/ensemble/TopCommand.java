@@ -2,13 +2,13 @@ package io.paddock.shell.command.ensemble;
 
 import static io.paddock.shell.command.OperatorRequest.values;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.ByteSizes;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.OperatorRequest;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.command.Table;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.OtherSession;
 import java.util.Comparator;

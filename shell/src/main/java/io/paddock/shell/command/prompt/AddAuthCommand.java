@@ -1,9 +1,9 @@
 package io.paddock.shell.command.prompt;
 
+import io.paddock.provision.file.SecretSource;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.file.SecretSource;
 import io.paddock.shell.session.Credential;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

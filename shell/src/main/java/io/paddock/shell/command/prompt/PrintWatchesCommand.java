@@ -1,9 +1,9 @@
 package io.paddock.shell.command.prompt;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.output.Json;
 import java.util.List;
 
 /** Turns the printing of watch events on or off, or prints the setting. */

@@ -1,5 +1,8 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.provision.Apply;
+import io.paddock.provision.Plan;
+import io.paddock.provision.Scope;
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PlanWriter;
@@ -8,9 +11,6 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.Apply;
-import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.Scope;
 import org.apache.zookeeper.KeeperException;
 
 /** Changes a subtree to match a source. */

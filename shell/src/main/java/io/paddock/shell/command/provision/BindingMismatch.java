@@ -1,10 +1,10 @@
 package io.paddock.shell.command.provision;
 
-import io.paddock.shell.provision.Binding;
+import io.paddock.provision.Binding;
+import io.paddock.provision.tree.EnsembleIdentity;
 import io.paddock.shell.session.Identities;
 import io.paddock.shell.session.Profile;
 import io.paddock.shell.session.ShellSession;
-import io.paddock.shell.tree.EnsembleIdentity;
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.paddock.shell.command.provision;
 
-import io.paddock.shell.tree.ZnodePaths;
+import io.paddock.provision.tree.ZnodePaths;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException;

@@ -1,6 +1,12 @@
 package io.paddock.shell.command.provision;
 
 import io.paddock.past.Moment;
+import io.paddock.provision.DesiredTree;
+import io.paddock.provision.Plan;
+import io.paddock.provision.PlanText;
+import io.paddock.provision.Planner;
+import io.paddock.provision.Scope;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PastRequest;
 import io.paddock.shell.command.PastSubtree;
@@ -12,14 +18,8 @@ import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.DesiredTree;
-import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.PlanText;
-import io.paddock.shell.provision.Planner;
-import io.paddock.shell.provision.Scope;
 import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.SubtreeReader.Detail;
-import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;

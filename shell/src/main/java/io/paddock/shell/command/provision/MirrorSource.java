@@ -1,15 +1,15 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.provision.Marker;
+import io.paddock.provision.Markers;
+import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.Place;
 import io.paddock.shell.command.Subtree;
-import io.paddock.shell.provision.Marker;
-import io.paddock.shell.provision.Markers;
 import io.paddock.shell.session.ShellSession;
 import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.session.SubtreeReader.Detail;
-import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;

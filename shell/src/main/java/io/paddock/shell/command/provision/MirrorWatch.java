@@ -1,11 +1,11 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.provision.Marker;
+import io.paddock.provision.Plan;
+import io.paddock.provision.PlanStep;
+import io.paddock.provision.Sequences;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Place;
-import io.paddock.shell.provision.Marker;
-import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.PlanStep;
-import io.paddock.shell.provision.Sequences;
-import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

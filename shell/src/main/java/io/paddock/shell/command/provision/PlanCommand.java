@@ -1,5 +1,9 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.provision.Plan;
+import io.paddock.provision.PlanText;
+import io.paddock.provision.Scope;
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PlanDisplay;
@@ -9,10 +13,6 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
-import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.PlanText;
-import io.paddock.shell.provision.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,18 +1,18 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.provision.DesiredTree;
+import io.paddock.provision.Plan;
+import io.paddock.provision.Planner;
+import io.paddock.provision.SavedPlan;
+import io.paddock.provision.Scope;
+import io.paddock.provision.file.TargetFile;
+import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.file.TargetFile;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.DesiredTree;
-import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.Planner;
-import io.paddock.shell.provision.SavedPlan;
-import io.paddock.shell.provision.Scope;
 import io.paddock.shell.session.ClientTree;
-import io.paddock.shell.tree.FetchedZnode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,13 +1,13 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.provision.Apply;
+import io.paddock.provision.Permissions;
+import io.paddock.provision.Plan;
+import io.paddock.provision.Scope;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PlanWriter;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.Apply;
-import io.paddock.shell.provision.Permissions;
-import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.Scope;
 import io.paddock.shell.session.ClientTree;
 import java.util.ArrayList;
 import java.util.List;

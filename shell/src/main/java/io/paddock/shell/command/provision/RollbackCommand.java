@@ -1,5 +1,12 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.provision.Apply;
+import io.paddock.provision.Binding;
+import io.paddock.provision.Plan;
+import io.paddock.provision.Planner;
+import io.paddock.provision.Rollback;
+import io.paddock.provision.RollbackFile;
+import io.paddock.provision.Scope;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PlanWriter;
 import io.paddock.shell.command.ProvisionOptions;
@@ -8,13 +15,6 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.Apply;
-import io.paddock.shell.provision.Binding;
-import io.paddock.shell.provision.Plan;
-import io.paddock.shell.provision.Planner;
-import io.paddock.shell.provision.Rollback;
-import io.paddock.shell.provision.RollbackFile;
-import io.paddock.shell.provision.Scope;
 import io.paddock.shell.session.ClientTree;
 import java.nio.file.Path;
 import java.util.EnumSet;

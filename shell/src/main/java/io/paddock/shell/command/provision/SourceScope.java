@@ -1,12 +1,12 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.provision.Declaration;
+import io.paddock.provision.Origin;
+import io.paddock.provision.Scope;
+import io.paddock.provision.SourceReader;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.provision.Declaration;
-import io.paddock.shell.provision.Origin;
-import io.paddock.shell.provision.Scope;
-import io.paddock.shell.provision.SourceReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.paddock.shell.command.znode;
 
-import io.paddock.shell.tree.HiddenAcl;
+import io.paddock.provision.tree.HiddenAcl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

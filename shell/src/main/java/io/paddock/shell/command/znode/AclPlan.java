@@ -1,16 +1,16 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.Permissions;
+import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.AclText;
+import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.HiddenAcl;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Colour;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.Output;
-import io.paddock.shell.provision.Permissions;
 import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.session.SubtreeReader.Detail;
-import io.paddock.shell.tree.AclText;
-import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.HiddenAcl;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

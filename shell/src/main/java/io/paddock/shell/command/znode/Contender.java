@@ -1,9 +1,9 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.Parents;
-import io.paddock.shell.tree.ZnodePaths;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

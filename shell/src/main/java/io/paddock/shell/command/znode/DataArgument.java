@@ -1,8 +1,8 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.file.InputFiles;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;

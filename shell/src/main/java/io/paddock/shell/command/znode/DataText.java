@@ -1,6 +1,6 @@
 package io.paddock.shell.command.znode;
 
-import io.paddock.shell.output.Json;
+import io.paddock.provision.text.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

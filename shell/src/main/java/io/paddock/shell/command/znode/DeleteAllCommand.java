@@ -1,16 +1,16 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.Batches;
+import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.session.SubtreeReader.Detail;
-import io.paddock.shell.tree.Batches;
-import io.paddock.shell.tree.FetchedZnode;
 import java.util.Collection;
 import org.apache.zookeeper.KeeperException;
 

@@ -1,17 +1,17 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.file.InputFiles;
+import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.Content;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.file.InputFiles;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.tree.Content;
-import io.paddock.shell.tree.ZnodePaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

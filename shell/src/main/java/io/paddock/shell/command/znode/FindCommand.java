@@ -1,14 +1,14 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PartialWalk;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.session.SubtreeReader.Detail;
-import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.ZnodePaths;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;

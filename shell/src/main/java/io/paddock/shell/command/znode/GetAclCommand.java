@@ -1,12 +1,12 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.text.Json;
+import io.paddock.provision.text.TerminalText;
+import io.paddock.provision.tree.AclText;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.output.TerminalText;
-import io.paddock.shell.tree.AclText;
 import java.util.List;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZKUtil;

@@ -1,9 +1,9 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.output.Json;
 import org.apache.zookeeper.KeeperException;
 
 /** Prints the number of descendants. */

@@ -2,16 +2,16 @@ package io.paddock.shell.command.znode;
 
 import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
+import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PastRequest;
 import io.paddock.shell.command.PastSubtree;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.output.HexDump;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.session.ShellWatchKind;
-import io.paddock.shell.tree.FetchedZnode;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

@@ -1,8 +1,8 @@
 package io.paddock.shell.command.znode;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.ZnodePaths;
+import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.ZnodePaths;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

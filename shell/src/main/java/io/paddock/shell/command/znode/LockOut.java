@@ -1,10 +1,10 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.tree.DigestHashes;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.Slips;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.tree.DigestHashes;
 import java.util.List;
 import org.apache.zookeeper.data.ACL;
 

@@ -1,6 +1,6 @@
 package io.paddock.shell.command.znode;
 
-import io.paddock.shell.tree.AclText;
+import io.paddock.provision.tree.AclText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

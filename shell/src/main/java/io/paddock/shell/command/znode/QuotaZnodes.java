@@ -1,11 +1,11 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.Batches;
+import io.paddock.provision.tree.Content;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.Parents;
-import io.paddock.shell.tree.Batches;
-import io.paddock.shell.tree.Content;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.zookeeper.CreateMode;

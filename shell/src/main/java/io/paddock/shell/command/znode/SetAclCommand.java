@@ -1,5 +1,7 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.AclText;
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
@@ -8,10 +10,8 @@ import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import io.paddock.shell.session.SubtreeReader.Detail;
-import io.paddock.shell.tree.AclText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
-import io.paddock.shell.output.Json;
 import io.paddock.shell.output.StatText;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;

@@ -1,12 +1,12 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.tree.Batches;
+import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.ClientTree;
-import io.paddock.shell.tree.Batches;
-import io.paddock.shell.tree.FetchedZnode;
-import io.paddock.shell.tree.ZnodePaths;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

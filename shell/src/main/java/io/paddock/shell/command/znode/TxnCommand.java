@@ -1,5 +1,6 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
@@ -7,7 +8,6 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
-import io.paddock.shell.output.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.shell.command.znode.KnownZnodes.Gap;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.session.SubtreeReader.Detail;
-import io.paddock.shell.tree.FetchedZnode;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

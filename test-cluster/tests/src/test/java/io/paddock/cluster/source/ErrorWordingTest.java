@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ErrorWordingTest {
 
     private static final List<String> MODULES =
-            List.of("formats", "state-machine", "raft", "raft/ratis", "server", "shell", "testing");
+            List.of("formats", "state-machine", "raft", "raft/ratis", "server", "provision", "shell", "testing");
 
     private static final String MESSAGE = "\\bget(?:Localized|Original|Formatted)?(?:Message|Reason)\\(\\)";
     private static final String SEARCH = "\\s*\\.(?:contains|startsWith|endsWith|matches|indexOf|equals)\\(";

@@ -1,0 +1,114 @@
+package io.paddock.provision;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import io.paddock.json.JsonErrors;
+import io.paddock.provision.file.FalseBlanks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads JSON. Numbers and booleans are used as they are written. */
+final class JsonSource {
+    private static final int TEXT_LENGTH_MAX = 200_000_000;
+
+    private final String file;
+    private final JsonParser parser;
+
+    private JsonSource(String file, JsonParser parser) {
+        this.file = file;
+        this.parser = parser;
+    }
+
+    /**
+     * Parses a text.
+     *
+     * @param file the name of the file, for messages
+     */
+    static SourceNode parse(String file, String text) {
+        StreamReadConstraints constraints = StreamReadConstraints.builder()
+                .maxStringLength(TEXT_LENGTH_MAX)
+                .maxNumberLength(TEXT_LENGTH_MAX)
+                .maxNameLength(TEXT_LENGTH_MAX)
+                .maxNestingDepth(SourceNode.LEVELS_MAX)
+                .build();
+        JsonFactory factory =
+                JsonFactory.builder().streamReadConstraints(constraints).build();
+        try (JsonParser parser = factory.createParser(text)) {
+            return new JsonSource(file, parser).document();
+        } catch (JsonProcessingException e) {
+            throw SourceNode.failure(where(file, e.getLocation()), "not JSON: " + reason(text, e));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** A position alone does not explain a character that looks like a blank. */
+    private static String reason(String text, JsonProcessingException e) {
+        int at = e.getLocation() == null ? -1 : (int) e.getLocation().getCharOffset();
+        boolean isFalseBlank = at >= 0 && at < text.length() && FalseBlanks.contains(text.charAt(at));
+        return isFalseBlank ? "found " + FalseBlanks.advice(text.charAt(at)) : JsonErrors.reason(e);
+    }
+
+    private SourceNode document() throws IOException {
+        try {
+            parser.nextToken();
+            SourceNode root = convert();
+            if (parser.nextToken() != null) {
+                throw SourceNode.failure(where(), "not JSON: unexpected text after the end");
+            }
+            return root;
+        } catch (StreamConstraintsException e) {
+            throw SourceNode.tooDeep(where(file, parser.currentLocation()));
+        }
+    }
+
+    private SourceNode convert() throws IOException {
+        String where = where();
+        JsonToken token = parser.currentToken();
+        if (token == null) {
+            throw SourceNode.failure(where, "not JSON: it is empty");
+        }
+        return switch (token) {
+            case START_OBJECT -> object(where);
+            case START_ARRAY -> array(where);
+            case VALUE_NULL -> SourceNode.nothing(where);
+            case VALUE_STRING -> SourceNode.text(parser.getText(), where);
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE ->
+                SourceNode.bare(parser.getText(), where);
+            default -> throw SourceNode.failure(where, "not JSON: " + token);
+        };
+    }
+
+    private SourceNode object(String where) throws IOException {
+        SourceNode parent = SourceNode.parent(where);
+        while (parser.nextToken() != JsonToken.END_OBJECT) {
+            String name = parser.currentName();
+            parser.nextToken();
+            parent.add(name, convert());
+        }
+        return parent;
+    }
+
+    private SourceNode array(String where) throws IOException {
+        List<SourceNode> members = new ArrayList<>();
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            members.add(convert());
+        }
+        return SourceNode.list(members, where);
+    }
+
+    private String where() {
+        return where(file, parser.currentTokenLocation());
+    }
+
+    private static String where(String file, JsonLocation location) {
+        return location == null ? file : file + ":" + location.getLineNr() + ":" + location.getColumnNr();
+    }
+}
