@@ -11,9 +11,15 @@ import java.util.Map;
  * @param digests between two comparisons of the digests, and updates of the marks, by which servers notice a loss of data
  * @param pastHour the unit of {@code paddock.pastHours}
  * @param secret between two passwords in {@code operator-secret}
+ * @param feedResume for which a reader of the change feed that is not trusted can fetch a change that it has missed
  */
 public record Periods(
-        Duration scanPauseMin, Duration scanPauseMax, Duration digests, Duration pastHour, Duration secret) {
+        Duration scanPauseMin,
+        Duration scanPauseMax,
+        Duration digests,
+        Duration pastHour,
+        Duration secret,
+        Duration feedResume) {
 
     /** The periods in production. */
     private static final Periods RELEASED = new Periods(
@@ -21,16 +27,23 @@ public record Periods(
             Duration.ofDays(1),
             Duration.ofSeconds(5),
             Duration.ofHours(1),
-            Duration.ofMinutes(2));
+            Duration.ofMinutes(2),
+            Duration.ofMinutes(10));
 
     /** The system property that selects the short periods, with the value {@code true}. */
     private static final String SHORT_PROPERTY = "io.paddock.shortPeriods";
 
     private static final String PAST_HOUR_PROPERTY = "io.paddock.pastHourMs";
     private static final String SECRET_PROPERTY = "io.paddock.secretMs";
+    private static final String FEED_RESUME_PROPERTY = "io.paddock.feedResumeMs";
 
     private static final Periods SHORT = new Periods(
-            Duration.ofSeconds(2), Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofHours(1), RELEASED.secret);
+            Duration.ofSeconds(2),
+            Duration.ofSeconds(2),
+            Duration.ofSeconds(1),
+            Duration.ofHours(1),
+            RELEASED.secret,
+            RELEASED.feedResume);
 
     static Periods from(Map<String, String> systemProperties) {
         Periods chosen = Boolean.parseBoolean(systemProperties.get(SHORT_PROPERTY)) ? SHORT : RELEASED;
@@ -39,7 +52,8 @@ public record Periods(
                 chosen.scanPauseMax,
                 chosen.digests,
                 millis(systemProperties, PAST_HOUR_PROPERTY, chosen.pastHour),
-                millis(systemProperties, SECRET_PROPERTY, chosen.secret));
+                millis(systemProperties, SECRET_PROPERTY, chosen.secret),
+                millis(systemProperties, FEED_RESUME_PROPERTY, chosen.feedResume));
     }
 
     private static Duration millis(Map<String, String> systemProperties, String name, Duration otherwise) {

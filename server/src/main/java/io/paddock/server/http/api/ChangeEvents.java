@@ -22,20 +22,24 @@ public final class ChangeEvents implements EventFormat {
     }
 
     static Map<String, Object> fields(TreeChange change) {
+        Map<String, Object> fields = fieldsWithoutData(change);
+        if (change.kind() == TreeChange.Kind.CREATED || change.kind() == TreeChange.Kind.CHANGED) {
+            Json.putData(fields, change.data(), "auto");
+        }
+        return fields;
+    }
+
+    static Map<String, Object> fieldsWithoutData(TreeChange change) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("change", change.kind().text());
         fields.put("path", change.path());
         fields.put("zxid", Json.hex(change.at().zxid()));
         fields.put("time", change.timeMs());
-        boolean hasData = change.kind() == TreeChange.Kind.CREATED || change.kind() == TreeChange.Kind.CHANGED;
         if (change.kind() != TreeChange.Kind.DELETED) {
             fields.put("version", change.version());
         }
         if (change.kind() == TreeChange.Kind.CREATED) {
             fields.put("ephemeralOwner", Json.hex(change.owner()));
-        }
-        if (hasData) {
-            Json.putData(fields, change.data(), "auto");
         }
         return fields;
     }

@@ -40,7 +40,11 @@ public final class ChangeFeedFactory {
                 Math.min(settings.readersMax(), ProcessLimits.ofThisProcess().connectionsMax() / 2);
         return Optional.of(new ChangeFeed(
                 data.changes(),
-                new ChangeFeed.Limits(settings.bytesMax(), Runtime.getRuntime().maxMemory() / HEAP_PARTS, readersMax),
+                new ChangeFeed.Limits(
+                        settings.bytesMax(),
+                        Runtime.getRuntime().maxMemory() / HEAP_PARTS,
+                        readersMax,
+                        config.periods().feedResume().toMillis()),
                 published.machine().position(),
                 new ChangeEvents(),
                 isServing,

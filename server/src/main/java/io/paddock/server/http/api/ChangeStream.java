@@ -8,6 +8,7 @@ import io.paddock.server.storage.changes.ChangeFeed.Subscription;
 import io.paddock.server.storage.changes.Cursor;
 import io.paddock.server.storage.changes.ReaderLink;
 import io.paddock.tree.Bytes;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -19,7 +20,7 @@ final class ChangeStream {
 
     private ChangeStream() {}
 
-    static HttpReply follow(Exchange exchange) throws Failure {
+    static HttpReply follow(Exchange exchange) throws Failure, IOException {
         String path = exchange.readablePath();
         Optional<Cursor> last = place(exchange, Parameter.LAST_EVENT_ID);
         Optional<Cursor> since = place(exchange, Parameter.SINCE);
@@ -43,6 +44,13 @@ final class ChangeStream {
             throw lost();
         }
         Subscription subscription = new Subscription(path, exchange.identities(), begin);
+        // Otherwise everybody could read the values that were deleted long ago, which needs trust in the past too.
+        if (!feed.hasOnlyRecentChanges(subscription, now, System.currentTimeMillis()) && !exchange.isTrusted()) {
+            throw new Failure(
+                    GONE,
+                    CHANGES_GONE,
+                    "only a trusted operator gets changes that are more than ten minutes old; read the tree again, and follow from there");
+        }
         if (!feed.reserve()) {
             throw new Failure(
                     Failure.UNAVAILABLE,

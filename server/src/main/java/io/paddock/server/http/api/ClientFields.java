@@ -14,7 +14,7 @@ final class ClientFields {
     /** Asks the servers of these sessions, which are ordered by id. */
     ClientFields(Exchange exchange, List<SessionOverview.Summary> sessions) throws Failure {
         clients = exchange.overview().inquiries().clientsOf(sessions);
-        isOperator = !clients.isEmpty() && exchange.overview().rights().isTrusted(exchange.identities());
+        isOperator = !clients.isEmpty() && exchange.isTrusted();
     }
 
     static ClientFields of(Exchange exchange, List<Long> sessions) throws Failure {

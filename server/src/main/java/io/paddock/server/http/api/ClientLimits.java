@@ -46,7 +46,7 @@ final class ClientLimits {
     }
 
     static HttpReply list(Exchange exchange) throws Failure {
-        if (!exchange.overview().rights().isTrusted(exchange.identities())) {
+        if (!exchange.isTrusted()) {
             throw Rights.noOperator();
         }
         LimitReport report = exchange.overview().limits().get();

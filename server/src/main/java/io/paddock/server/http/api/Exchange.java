@@ -98,6 +98,11 @@ final class Exchange implements AutoCloseable {
         return server.overview();
     }
 
+    /** Returns whether the caller may read deleted data, see the users of sessions, and limit clients. */
+    boolean isTrusted() throws Failure {
+        return overview().rights().isTrusted(identities());
+    }
+
     /** Returns the last part of the path if it does not name a znode. */
     String name() {
         return operation.znode(request.path()).substring(1);

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Returns the recent changes of one znode, the newest first. */
+/** Returns the recent changes of one znode, the newest first. Only a trusted caller gets their data. */
 final class Revisions {
     private static final int LIMIT = 100;
     private static final int LIMIT_MAX = 1000;
@@ -29,10 +29,13 @@ final class Revisions {
         if (!feed.isReady() || !exchange.isServing() || !feed.awaitAcls(now.zxid())) {
             throw ChangeStream.unavailable();
         }
+        boolean isTrusted = exchange.isTrusted();
         exchange.awaitTurnForLongReply();
         RecentChanges page = feed.readBackwards(new Subscription(path, exchange.identities(), until), limit);
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("changes", page.changes().stream().map(ChangeEvents::fields));
+        fields.put(
+                "changes",
+                page.changes().stream().map(isTrusted ? ChangeEvents::fields : ChangeEvents::fieldsWithoutData));
         fields.put("next", page.next().map(Cursor::toString).orElse(null));
         return Json.reply(200, fields, Map.of());
     }

@@ -222,7 +222,7 @@ final class Routes {
                                 Replies.json(
                                         200,
                                         "Revisions",
-                                        "The changes that you may read. A page may be empty although next is not null.")),
+                                        "The changes that you may read, with data only for a trusted operator. A page may be empty although next is not null.")),
                         Revisions::get));
     }
 

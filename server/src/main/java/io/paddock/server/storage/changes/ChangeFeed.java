@@ -22,6 +22,7 @@ public final class ChangeFeed implements AutoCloseable {
     private final ChangeRecorder recorder;
     private final ChangeDelivery delivery;
     private final int readersMax;
+    private final long resumeMs;
     private final AtomicInteger readers = new AtomicInteger();
 
     /**
@@ -30,8 +31,9 @@ public final class ChangeFeed implements AutoCloseable {
      * @param bytesMax the limit for recorded changes on disk
      * @param aclBytesMax the limit for the memory of ACLs that hide earlier changes
      * @param readersMax the limit for readers
+     * @param resumeMs the age up to which a missed change is {@linkplain #hasOnlyRecentChanges recent}
      */
-    public record Limits(long bytesMax, long aclBytesMax, int readersMax) {}
+    public record Limits(long bytesMax, long aclBytesMax, int readersMax, long resumeMs) {}
 
     /**
      * A reader and its wishes.
@@ -62,6 +64,7 @@ public final class ChangeFeed implements AutoCloseable {
             BooleanSupplier isServing,
             ThreadFactory threads) {
         this.readersMax = limits.readersMax();
+        this.resumeMs = limits.resumeMs();
         recorder = new ChangeRecorder(folder, limits, position, threads);
         delivery = new ChangeDelivery(recorder, format, isServing, threads);
         recorder.notify(delivery::recorded);
@@ -122,6 +125,30 @@ public final class ChangeFeed implements AutoCloseable {
         return log.isPresent()
                 ? ChangePage.read(log.get(), wanted)
                 : Optional.of(new ChangePage(List.of(), wanted.begin()));
+    }
+
+    /**
+     * Returns whether all recorded changes that a reader would get up to a place are recent. The time of the log does not run
+     * backwards unless a clock is corrected, so the first change decides.
+     *
+     * @throws IOException if the disk fails
+     */
+    public boolean hasOnlyRecentChanges(Subscription wanted, Cursor until, long nowMs) throws IOException {
+        Cursor place = wanted.begin();
+        while (place.isBefore(until)) {
+            Optional<ChangePage> page = read(new Subscription(wanted.path(), wanted.identities(), place));
+            if (page.isEmpty()) {
+                return false;
+            }
+            if (!page.get().changes().isEmpty()) {
+                return nowMs - page.get().changes().get(0).timeMs() < resumeMs;
+            }
+            if (!place.isBefore(page.get().end())) {
+                return true;
+            }
+            place = page.get().end();
+        }
+        return true;
     }
 
     /**

@@ -1,4 +1,4 @@
-import {read} from './api.js';
+import {read, rights} from './api.js';
 import {size, bytesOf} from './bytes.js';
 import {dataChanges} from './diff.js';
 import {button, element, fill} from './dom.js';
@@ -47,7 +47,8 @@ export function revisionsSection(path, reuse, signal) {
         load();
       }
     },
-  }, element('summary', {}, 'Recent changes'), list, more);
+  }, element('summary', {}, 'Recent changes'), list, more,
+  !rights().trusted && element('p.hint', {}, 'Log in as an operator to see the earlier values.'));
   return place;
 }
 

@@ -44,16 +44,25 @@ final class ApiServer implements AutoCloseable {
 
     /** Starts a server that accepts every user, and waits until it writes the newest format. */
     ApiServer(Path folder) throws IOException, ConfigException, InterruptedException {
-        this(folder, "");
+        this(folder, "", new Properties());
         Deadline.in(TIMEOUT).await("the new server writes the newest format", this::isNewestFormat);
     }
 
     /** Starts a server with further lines in its configuration. */
     static ApiServer with(Path folder, String... lines) throws IOException, ConfigException, InterruptedException {
-        return new ApiServer(folder, String.join("\n", lines));
+        return new ApiServer(folder, String.join("\n", lines), new Properties());
     }
 
-    private ApiServer(Path folder, String lines) throws IOException, ConfigException, InterruptedException {
+    /** Starts a server that has a system property. */
+    static ApiServer withProperty(Path folder, String name, String value)
+            throws IOException, ConfigException, InterruptedException {
+        Properties properties = new Properties();
+        properties.setProperty(name, value);
+        return new ApiServer(folder, "", properties);
+    }
+
+    private ApiServer(Path folder, String lines, Properties properties)
+            throws IOException, ConfigException, InterruptedException {
         Path file = folder.resolve("zoo.cfg");
         Files.writeString(
                 file,
@@ -73,8 +82,7 @@ final class ApiServer implements AutoCloseable {
                         lines));
         CountDownLatch serving = new CountDownLatch(1);
         server = PaddockServer.start(
-                ConfigLoader.load(new String[] {file.toString()}, new Properties())
-                        .config(),
+                ConfigLoader.load(new String[] {file.toString()}, properties).config(),
                 (reason, fault) -> {
                     throw new AssertionError(reason, fault);
                 },

@@ -127,6 +127,27 @@ class ChangeStreamTest {
     }
 
     @Test
+    void onlyATrustedReaderGetsAValueThatWasDeletedLongAgo(@TempDir Path own) throws Exception {
+        try (ApiServer aged = ApiServer.withProperty(own, "io.paddock.feedResumeMs", "0")) {
+            InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), aged.port());
+            String since = "?since="
+                    + compact(aged.send("GET /znodes/?encoding=none", "")).replaceAll(".*\"zxid\":\"(\\w+)\".*", "$1");
+            aged.send("POST /znodes/password", "hunter2");
+            aged.send("DELETE /znodes/password", "");
+
+            try (EventStream operator = EventStream.open(address, "me:secret", "/password" + since, "")) {
+                assertThat(changes(operator, 2).get(0)).contains("hunter2");
+            }
+            HttpResponse<String> refusal = aged.sendAs("you:x", "GET /changes/password" + since, new byte[0]);
+            assertThat(refusal.statusCode()).isEqualTo(410);
+            assertThat(refusal.body()).contains("only a trusted operator");
+            try (EventStream ofQuietPath = EventStream.open(address, "you:x", "/quiet" + since, "")) {
+                assertThat(ofQuietPath.next().orElseThrow().name()).isEqualTo("position");
+            }
+        }
+    }
+
+    @Test
     void aReaderSeesOnlyChangesOfZnodesThatItMayRead() throws Exception {
         try (EventStream stranger = follow("you:guess", "/secrets", "");
                 EventStream owner = follow("me:secret", "/secrets", "")) {

@@ -375,8 +375,10 @@ class TreeRoutesTest {
             page = get("/revisions/edited?limit=2&after=" + page.get("next").asText());
             found.addAll(page.findValuesAsText("data"));
         }
+        JsonNode ofStranger = getAs("you:x", "/revisions/edited");
         sendJson("PUT /acls/edited", "{'acl': [{'scheme': 'auth', 'permissions': 'cdrwa'}]}");
 
+        assertThat(ofStranger.get("changes")).hasSize(5).noneMatch(change -> change.has("data"));
         assertThat(found).containsExactly("v4", "v3", "v2", "v1", "v0");
         assertThat(getAs("you:x", "/revisions/edited").get("changes")).isEmpty();
     }

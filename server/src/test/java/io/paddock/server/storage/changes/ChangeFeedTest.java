@@ -53,7 +53,7 @@ class ChangeFeedTest {
     void open() throws InterruptedException {
         feed = new ChangeFeed(
                 folder,
-                new ChangeFeed.Limits(1 << 20, 1 << 20, READERS_MAX),
+                new ChangeFeed.Limits(1 << 20, 1 << 20, READERS_MAX, 600_000),
                 position,
                 new PlainFormat(),
                 () -> true,

@@ -122,7 +122,8 @@ final class HttpWays {
                         Gate.HTTP_LOGIN,
                         Who.OWNERS,
                         (caller, server) -> putAcl(caller, server, "?dryRun=true")),
-                new Way("route GET /v1/revisions/{path}", Gate.HTTP_LOGIN, Who.READERS, HttpWays::revisions)
+                new Way("route GET /v1/revisions/{path}", Gate.HTTP_LOGIN, Who.READERS, (caller, server) -> revisions(caller, server, "\"created\"")),
+                new Way("route GET /v1/revisions/{path}, the data", Gate.HTTP_LOGIN, Who.TRUSTED_OPERATORS, (caller, server) -> revisions(caller, server, GuardedServer.SECRET))
                         .showingSecret(),
                 replaying("log", "?limit=1"),
                 replaying("past", "/controller?at=0s").showingSecret(),
@@ -164,7 +165,7 @@ final class HttpWays {
         return seen;
     }
 
-    private static Seen revisions(Caller caller, GuardedServer server) throws Exception {
+    private static Seen revisions(Caller caller, GuardedServer server, String wanted) throws Exception {
         String path = server.plantAndProtect();
         Deadline deadline = GuardedServer.soon();
         while (!send(Caller.SUPER_USER, server, "GET /v1/revisions" + path, "")
@@ -173,7 +174,7 @@ final class HttpWays {
                 && !deadline.hasPassed()) {
             Deadline.pause();
         }
-        return containing("\"created\"", send(caller, server, "GET /v1/revisions" + path, ""));
+        return containing(wanted, send(caller, server, "GET /v1/revisions" + path, ""));
     }
 
     private static List<Way> sessions() {
