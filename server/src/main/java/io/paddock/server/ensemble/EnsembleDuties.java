@@ -179,6 +179,7 @@ public final class EnsembleDuties {
     }
 
     private void run() {
+        formats.askForOldestWritten();
         formats.run(raft.members().stream().map(RaftMember::id).toList(), leadsNewEnsemble.getAsBoolean());
         if (!isStandalone) {
             boolean isMirrored = mirror.run(raft, members);

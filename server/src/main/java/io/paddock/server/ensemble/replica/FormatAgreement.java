@@ -88,6 +88,11 @@ public final class FormatAgreement {
         return askFor(EnsembleFormat.CURRENT);
     }
 
+    /** Asks for the oldest format that this release writes, in case Raft has rejected the leader's first entry. */
+    public void askForOldestWritten() {
+        askFor(EnsembleFormat.OLDEST_WRITTEN);
+    }
+
     private boolean askFor(int format) {
         int asked = machine.get().metadata().requestedFormat();
         // All at once, because only the first leader of a new ensemble asks without an operator.

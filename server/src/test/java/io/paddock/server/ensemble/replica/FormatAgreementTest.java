@@ -134,6 +134,18 @@ class FormatAgreementTest {
     }
 
     @Test
+    void aLeaderWithoutItsFirstEntryStillRaisesAnOldFormat() {
+        applyTransaction();
+        statuses.putAll(Map.of(2, THIS_RELEASE, 3, THIS_RELEASE));
+        FormatAgreement agreement = agreement(false);
+
+        agreement.askForOldestWritten();
+        runFor(agreement);
+
+        assertThat(machine.format()).isEqualTo(EnsembleFormat.OLDEST_WRITTEN);
+    }
+
+    @Test
     void anUpgradedEnsembleWaitsForItsOperator() {
         applyTransaction();
         assertThat(FormatAgreement.isNew(machine)).isFalse();
