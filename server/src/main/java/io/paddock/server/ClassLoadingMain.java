@@ -3,7 +3,7 @@ package io.paddock.server;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.launch.LaunchMain;
 import io.paddock.server.request.wire.RequestWarmUp;
-import io.paddock.server.warmup.EnsembleWarmUp;
+import io.paddock.server.migration.warmup.EnsembleWarmUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

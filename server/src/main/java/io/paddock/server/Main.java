@@ -22,11 +22,12 @@ import io.paddock.server.process.StartWarnings;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.storage.DataDirectory;
-import io.paddock.server.takeover.EmptyStartGuard;
-import io.paddock.server.takeover.StartInputs;
-import io.paddock.server.takeover.Takeover;
-import io.paddock.server.takeover.TakeoverFiles;
-import io.paddock.server.takeover.TakeoverProgress;
+import io.paddock.server.migration.EmptyStartGuard;
+import io.paddock.server.migration.StartInputs;
+import io.paddock.server.migration.Takeover;
+import io.paddock.server.migration.TakeoverHost;
+import io.paddock.server.migration.TakeoverFiles;
+import io.paddock.server.migration.TakeoverProgress;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -146,7 +147,7 @@ public final class Main {
             return config;
         }
         StartInputs.ofThisProcess(List.of(arguments)).store(files);
-        TakeoverHost host = new TakeoverHost(List.of(arguments), this::halt);
+        TakeoverHost host = new TakeoverHost(List.of(arguments), new PaddockStarter(this::halt), this::halt);
         new Takeover(config, host, new TakeoverProgress(report::takingOver), this::halt).run();
         log.info("the servers have agreed on ZooKeeper's last state");
         ServerConfig current = host.currentConfig();

@@ -3,7 +3,7 @@ package io.paddock.server;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.warmup.ServerStarter;
+import io.paddock.server.migration.warmup.ServerStarter;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 

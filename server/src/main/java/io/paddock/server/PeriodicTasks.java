@@ -17,7 +17,7 @@ import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.security.auth.OperatorLogins;
 import io.paddock.server.security.tls.KeyFiles;
-import io.paddock.server.takeover.Retirement;
+import io.paddock.server.migration.Retirement;
 import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;

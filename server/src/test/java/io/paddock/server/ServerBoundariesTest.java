@@ -28,8 +28,7 @@ class ServerBoundariesTest {
     private static final List<String> ORDER = List.of(
             "tool",
             "launch",
-            "warmup",
-            "takeover",
+            "migration",
             "http",
             "admin",
             "client",
@@ -127,10 +126,10 @@ class ServerBoundariesTest {
     @ArchTest
     static final ArchRule THE_SERVER_USES_NO_TOOL = noClasses()
             .that()
-            .resideOutsideOfPackage(SERVER + "tool..")
+            .resideOutsideOfPackages(SERVER + "tool..", SERVER + "migration.command")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage(SERVER + "tool..");
+            .resideInAnyPackage(SERVER + "tool..", SERVER + "migration.command");
 
     /** The import starts a server on its result. */
     @ArchTest

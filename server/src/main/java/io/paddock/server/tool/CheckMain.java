@@ -9,7 +9,7 @@ import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.server.security.auth.PeerSasl;
 import io.paddock.server.security.tls.CurrentTls;
 import io.paddock.server.storage.DataDirectory;
-import io.paddock.server.takeover.TakeoverFiles;
+import io.paddock.server.migration.TakeoverFiles;
 import java.io.IOException;
 import java.util.List;
 

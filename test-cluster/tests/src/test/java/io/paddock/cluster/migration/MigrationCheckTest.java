@@ -17,7 +17,7 @@ import io.paddock.cluster.wire.WireReader;
 import io.paddock.cluster.wire.WireWriter;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ParsedConfig;
-import io.paddock.server.tool.migrate.MigrationCheck;
+import io.paddock.server.migration.command.MigrationCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;

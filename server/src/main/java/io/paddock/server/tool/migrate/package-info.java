@@ -1,5 +1,0 @@
-/** The command {@code paddock migrate}: its checks, its steps and the rollback. It directs the server through files. */
-@NullMarked
-package io.paddock.server.tool.migrate;
-
-import org.jspecify.annotations.NullMarked;

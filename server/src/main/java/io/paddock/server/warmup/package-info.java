@@ -1,8 +1,0 @@
-/**
- * Runs short-lived servers in this process, so that Java loads their code before clients wait for it. It does not know
- * how a server is put together: callers pass a {@link io.paddock.server.warmup.ServerStarter}.
- */
-@NullMarked
-package io.paddock.server.warmup;
-
-import org.jspecify.annotations.NullMarked;
