@@ -48,7 +48,8 @@ public final class TextFile {
                 .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
                 .get()) {
             return in.hasBOM()
-                    ? new Mark(Charset.forName(in.getBOMCharsetName()), in.getBOM().length())
+                    ? new Mark(
+                            Charset.forName(in.getBOMCharsetName()), in.getBOM().length())
                     : NO_MARK;
         } catch (IOException e) {
             throw new UncheckedIOException("reading an array cannot fail", e);

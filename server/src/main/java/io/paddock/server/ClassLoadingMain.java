@@ -2,8 +2,8 @@ package io.paddock.server;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.launch.LaunchMain;
-import io.paddock.server.request.wire.RequestWarmUp;
 import io.paddock.server.migration.warmup.EnsembleWarmUp;
+import io.paddock.server.request.wire.RequestWarmUp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

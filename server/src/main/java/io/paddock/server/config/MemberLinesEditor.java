@@ -66,7 +66,10 @@ public final class MemberLinesEditor {
         }
         added.forEach(member -> text.append(textOf(member)).append(lineEnd));
         groups.forEach(group -> text.append(group).append(lineEnd));
-        byte[] edited = (new String(content, 0, mark.length(), charset) + text + String.join("", lines.subList(end, lines.size()))).getBytes(charset);
+        byte[] edited = (new String(content, 0, mark.length(), charset)
+                        + text
+                        + String.join("", lines.subList(end, lines.size())))
+                .getBytes(charset);
         if (!file.membersIn(text(name, edited)).equals(members)) {
             throw new ConfigException(name + ": the edited file would list other servers");
         }

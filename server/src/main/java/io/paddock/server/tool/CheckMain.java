@@ -5,11 +5,11 @@ import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.TlsSettings;
 import io.paddock.server.metrics.ServerStatistics;
+import io.paddock.server.migration.TakeoverFiles;
 import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.server.security.auth.PeerSasl;
 import io.paddock.server.security.tls.CurrentTls;
 import io.paddock.server.storage.DataDirectory;
-import io.paddock.server.migration.TakeoverFiles;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.paddock.server.migration.command;
 
-import io.paddock.server.process.MemoryGroup;
 import io.paddock.server.migration.command.MigrationCheck.Finding;
 import io.paddock.server.migration.command.MigrationCheck.Level;
+import io.paddock.server.process.MemoryGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

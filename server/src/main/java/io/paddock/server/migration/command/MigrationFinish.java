@@ -2,13 +2,13 @@ package io.paddock.server.migration.command;
 
 import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.migration.TakeoverFiles;
+import io.paddock.server.migration.ZooKeeperProcess;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
 import io.paddock.server.storage.zookeeper.StaleFiles;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
-import io.paddock.server.migration.TakeoverFiles;
-import io.paddock.server.migration.ZooKeeperProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

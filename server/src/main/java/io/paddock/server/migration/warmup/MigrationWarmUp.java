@@ -2,10 +2,10 @@ package io.paddock.server.migration.warmup;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.migration.Takeover;
 import io.paddock.server.migration.TakeoverFiles;
 import io.paddock.server.migration.TakeoverProgress;
+import io.paddock.server.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.paddock.server.storage.zookeeper.ZooKeeperExport;
 import io.paddock.server.migration.ZooKeeperProgram;
+import io.paddock.server.storage.zookeeper.ZooKeeperExport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.migration.EmptyStartGuard;
+import io.paddock.server.migration.TakeoverFiles;
+import io.paddock.server.migration.ZooKeeperProgram;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.zookeeper.Fence;
 import io.paddock.server.storage.zookeeper.ZooKeeperExport;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
-import io.paddock.server.migration.EmptyStartGuard;
-import io.paddock.server.migration.TakeoverFiles;
-import io.paddock.server.migration.ZooKeeperProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -122,8 +122,16 @@ final class HttpWays {
                         Gate.HTTP_LOGIN,
                         Who.OWNERS,
                         (caller, server) -> putAcl(caller, server, "?dryRun=true")),
-                new Way("route GET /v1/revisions/{path}", Gate.HTTP_LOGIN, Who.READERS, (caller, server) -> revisions(caller, server, "\"created\"")),
-                new Way("route GET /v1/revisions/{path}, the data", Gate.HTTP_LOGIN, Who.TRUSTED_OPERATORS, (caller, server) -> revisions(caller, server, GuardedServer.SECRET))
+                new Way(
+                        "route GET /v1/revisions/{path}",
+                        Gate.HTTP_LOGIN,
+                        Who.READERS,
+                        (caller, server) -> revisions(caller, server, "\"created\"")),
+                new Way(
+                                "route GET /v1/revisions/{path}, the data",
+                                Gate.HTTP_LOGIN,
+                                Who.TRUSTED_OPERATORS,
+                                (caller, server) -> revisions(caller, server, GuardedServer.SECRET))
                         .showingSecret(),
                 replaying("log", "?limit=1"),
                 replaying("past", "/controller?at=0s").showingSecret(),

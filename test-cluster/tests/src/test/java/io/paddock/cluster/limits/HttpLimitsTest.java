@@ -57,7 +57,8 @@ final class HttpLimitsTest {
     @Test
     void manyReadsOfDataThatExpandsInJsonDoNotUseUpTheHeap() throws Exception {
         int port = FreePorts.next();
-        try (LocalEnsemble ensemble = LocalEnsemble.start(withSmallHeap(port).withConfig("paddock.operators", "ip:127.0.0.1"));
+        try (LocalEnsemble ensemble =
+                        LocalEnsemble.start(withSmallHeap(port).withConfig("paddock.operators", "ip:127.0.0.1"));
                 RawClient client = RawClient.openSession(ensemble.server(1).address(), 40_000)) {
             for (Request write : List.of(
                     Requests.create(1, "/controls", "\0".repeat(1_000_000), 0),
