@@ -4,7 +4,7 @@ import {test} from 'node:test';
 import {OPEN, parseAcl} from '../../main/resources/io/paddock/server/http/console/acl.js';
 import {FILE_FORMATS, fileOf} from '../../main/resources/io/paddock/server/http/console/export-file.js';
 import {Failure} from '../../main/resources/io/paddock/server/http/console/failure.js';
-import {checkOwners, guardedRestore, lateAclWarnings, ownerWarnings, planOf, stepOf} from '../../main/resources/io/paddock/server/http/console/plan.js';
+import {checkOwners, guardedRestore, ownerWarnings, planOf, stepOf} from '../../main/resources/io/paddock/server/http/console/plan.js';
 import {recordsIn} from '../../main/resources/io/paddock/server/http/console/records.js';
 import {znodesIn} from '../../main/resources/io/paddock/server/http/console/source.js';
 
@@ -97,12 +97,6 @@ test('each step on an existing znode expects the version that the plan has seen'
     {setAcl: '/a', acl: parseAcl('world:anyone:r'), version: 5},
     {delete: '/a/b', version: 3},
   ]);
-});
-
-test('new data that precedes its ACL causes a warning', async () => {
-  const {changes} = planOf(await znodesIn('{$data: x, $acl: "auth::r"}', '/a'), subtree(znode('/a')), false);
-
-  assert.match(lateAclWarnings(changes).join(), /under its old ACL/);
 });
 
 test('a time in a name is not taken for a sequence number', async () => {

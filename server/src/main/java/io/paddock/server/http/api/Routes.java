@@ -249,7 +249,7 @@ final class Routes {
                         "POST",
                         "/v1/imports",
                         "importZnodes",
-                        "Writes znodes in one transaction, and then their sequence numbers and ACLs.",
+                        "Writes znodes in one transaction, and sets their ACLs separately.",
                         List.of(Parameter.DRY_RUN, Parameter.LEASE),
                         ApiOperation.Body.json("Import", "An object with a list of steps."),
                         Replies.json(200, "Imported", "The steps that had nothing to change.")),

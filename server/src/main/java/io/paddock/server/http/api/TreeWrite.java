@@ -26,15 +26,16 @@ import java.util.Set;
 /**
  * Writes znodes with everything that a copy keeps. Owned by the thread that processes the request.
  *
- * <p>One transaction creates, changes and deletes the znodes, and from format 7 on raises their numbers. ACLs follow, which no
- * transaction can change. If the ACL of a new znode would keep the caller from filling it, the caller has further
- * permissions on it until then; nobody else has.
+ * <p>One transaction creates, changes and deletes the znodes, and raises their numbers. ACLs follow, which no transaction
+ * can change. An ACL that protects new data also precedes the transaction. Until the end, the caller has further
+ * permissions on such a znode, and on a new one whose ACL would keep the caller from filling it; nobody else has.
  */
 final class TreeWrite {
 
     private static final int ANY_VERSION = -1;
     private static final AclEntry WHILE_FILLING =
             new AclEntry(Permission.CREATE | Permission.DELETE | Permission.ADMIN, AclScheme.AUTH, "");
+    private static final AclEntry WHILE_WRITING = new AclEntry(Permission.ALL, AclScheme.AUTH, "");
 
     /** No client can delete the root. With this last step, the ensemble decides all others and then undoes them. */
     private static final Command ALWAYS_FAILS = new Command.Delete(ZnodePath.ROOT, ANY_VERSION);
@@ -45,6 +46,7 @@ final class TreeWrite {
     private final Map<String, Integer> nextSequences = new LinkedHashMap<>();
     private final Map<String, Integer> newChildren = new HashMap<>();
     private final Set<String> created = new HashSet<>();
+    private final Set<String> overwritten = new HashSet<>();
 
     /** @param number the position in the request, which a failure names */
     private record Step(int number, Command command) {}
@@ -64,6 +66,9 @@ final class TreeWrite {
     /** Adds any other step to the transaction. */
     void add(int number, Command command) {
         steps.add(new Step(number, command));
+        if (command instanceof Command.SetData set) {
+            overwritten.add(set.path());
+        }
     }
 
     /** Replaces the ACL of an existing znode after the transaction. */
@@ -78,27 +83,62 @@ final class TreeWrite {
 
     /** Changes nothing, but fails as {@link #run} would. */
     void dryRun() throws Failure, IOException {
-        List<Command> commands = transaction(sequenceNumbers());
-        int count = commands.size();
-        commands.add(ALWAYS_FAILS);
-        execute(commands, count);
+        check(transaction(sequenceNumbers()));
     }
 
-    /** Writes everything, or fails. A failure after the transaction says what is missing. */
+    /** Writes everything, or fails. A failure after the first write says what has changed, and names no step. */
     void run() throws Failure, IOException {
+        List<Command.SetAcl> protections = protections();
         List<Command> commands = transaction(sequenceNumbers());
-        execute(commands, commands.size());
-        List<Failure> failures = changeAcls();
-        if (!failures.isEmpty()) {
-            Failure first = failures.get(0);
-            throw new Failure(
-                    first.status(),
-                    first.error(),
-                    "the znodes were written, but "
-                            + String.join(
-                                    "; ",
-                                    failures.stream().map(Failure::getMessage).toList()));
+        if (protections.isEmpty()) {
+            execute(commands, commands.size());
+        } else {
+            executeProtected(protections, commands);
         }
+        List<Failure> failures = changeAcls(aclChanges);
+        if (!failures.isEmpty()) {
+            throw combined("the znodes were written, but ", failures);
+        }
+    }
+
+    /** Returns the changes that precede the transaction, and lets the final ones expect the versions after them. */
+    private List<Command.SetAcl> protections() throws Failure {
+        List<Command.SetAcl> protections = new ArrayList<>();
+        for (int i = 0; i < aclChanges.size(); i++) {
+            Command.SetAcl change = aclChanges.get(i);
+            if (overwritten.contains(change.path())
+                    && !AccessCheck.allows(Acls.stored(exchange, change.acl()), Permission.READ, List.of())) {
+                List<AclEntry> wider = new ArrayList<>(change.acl());
+                wider.add(WHILE_WRITING);
+                protections.add(new Command.SetAcl(change.path(), wider, change.version()));
+                int next = change.version() == ANY_VERSION ? ANY_VERSION : change.version() + 1;
+                aclChanges.set(i, new Command.SetAcl(change.path(), change.acl(), next));
+            }
+        }
+        return protections;
+    }
+
+    private void executeProtected(List<Command.SetAcl> protections, List<Command> commands)
+            throws Failure, IOException {
+        check(commands);
+        String effect = "znodes whose data was to change may have their new ACLs, with all permissions for you, but ";
+        List<Failure> failures = changeAcls(protections);
+        if (!failures.isEmpty()) {
+            throw combined(effect, failures);
+        }
+        try {
+            execute(commands, commands.size());
+        } catch (Failure failed) {
+            throw combined(effect, List.of(failed.causing("the transaction has failed")));
+        }
+    }
+
+    private static Failure combined(String effect, List<Failure> failures) {
+        Failure first = failures.get(0);
+        return new Failure(
+                first.status(),
+                first.error(),
+                effect + String.join("; ", failures.stream().map(Failure::getMessage).toList()));
     }
 
     private SequenceNumbers sequenceNumbers() throws Failure {
@@ -137,6 +177,13 @@ final class TreeWrite {
         return new Command.Create(create.form(), create.path(), create.data(), wider, create.flags(), create.ttlMs());
     }
 
+    /** Changes nothing, but fails if one of the commands would. */
+    private void check(List<Command> commands) throws Failure, IOException {
+        List<Command> failing = new ArrayList<>(commands);
+        failing.add(ALWAYS_FAILS);
+        execute(failing, commands.size());
+    }
+
     /** Fails if one of the first {@code count} commands does. */
     private void execute(List<Command> commands, int count) throws Failure, IOException {
         if (count == 0) {
@@ -155,11 +202,11 @@ final class TreeWrite {
         }
     }
 
-    private List<Failure> changeAcls() {
+    private List<Failure> changeAcls(List<Command.SetAcl> changes) {
         List<Reply> replies;
         try {
             replies = exchange.callAll(
-                    aclChanges.stream().<Call>map(Call.Write::new).toList());
+                    changes.stream().<Call>map(Call.Write::new).toList());
         } catch (Failure lost) {
             return List.of(lost.causing("not all have their ACLs"));
         }
@@ -167,7 +214,7 @@ final class TreeWrite {
         for (int i = 0; i < replies.size(); i++) {
             if (replies.get(i).error() != ErrorCode.OK) {
                 failures.add(Failure.of(replies.get(i).error())
-                        .causing("the ACL of " + aclChanges.get(i).path() + " was not set"));
+                        .causing("the ACL of " + changes.get(i).path() + " was not set"));
             }
         }
         return failures;

@@ -7,7 +7,7 @@ import {dataChanges} from './diff.js';
 import {button, element, fill, saveFile} from './dom.js';
 import {Failure, messageOf} from './failure.js';
 import {childOf, isName, nameOf} from './paths.js';
-import {checkOwners, kindText, lateAclWarnings, ownerWarnings, planOf, stepOf} from './plan.js';
+import {checkOwners, kindText, ownerWarnings, planOf, stepOf} from './plan.js';
 import {rollbackFileOf} from './rollback-file.js';
 import {znodesIn} from './source.js';
 import {readSubtree} from './subtree.js';
@@ -132,7 +132,7 @@ export async function tried(root, plan, subtree, signal) {
   }
   const {unchanged = []} = all.length > 0 ? await sendChanges(all, dryRun, signal) : {};
   const changes = plan.changes.filter((change, index) => !unchanged.includes(parents.length + index));
-  return {root, clusterId: subtree.clusterId, parents, changes, warnings: [...plan.warnings, ...lateAclWarnings(changes)]};
+  return {root, clusterId: subtree.clusterId, parents, changes, warnings: plan.warnings};
 }
 
 /** A write can only require a version, which shows neither a new ACL nor that the znode was created again. */

@@ -142,12 +142,6 @@ export function ownerWarnings(root, changes, {records}) {
     : [];
 }
 
-/** Returns a warning for each znode whose new data is written before its new ACL, which no transaction can contain. */
-export function lateAclWarnings(changes) {
-  return changes.filter(({action, before, after}) => action === 'setAcl' && after.data && !hasSameData(before, after))
-    .map(({path}) => `${path} has its new data for a moment under its old ACL. If that is a secret, change the ACL first.`);
-}
-
 /**
  * Returns a change as a step of `POST /v1/imports`.
  *

@@ -219,6 +219,39 @@ class TreeRoutesTest {
         }
     }
 
+    /** The revisions, newest first, show the order of the writes. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            closed   | world:anyone:cdrwa | auth  | ''     | cdrwa | true
+            readonly | world:anyone:cdrwa | auth  | ''     | r     | true
+            opened   | auth::cdrwa        | world | anyone | r     | false
+            """)
+    void anImportNeverHasProtectedDataUnderAnOpenAcl(
+            String name, String before, String scheme, String id, String permissions, boolean isProtecting)
+            throws Exception {
+        String path = "/both-" + name;
+        server.send("POST /znodes" + path, "old", "Paddock-Acl", before);
+        String steps = """
+                {'steps': [{'set': '%s', 'data': 'new', 'version': %d},
+                  {'setAcl': '%1$s', 'version': 0, 'acl': [{'scheme': '%s', 'id': '%s', 'permissions': '%s'}]}]}""";
+
+        HttpResponse<String> outdated = sendJson("POST /imports", steps.formatted(path, 7, scheme, id, permissions));
+        HttpResponse<String> reply = sendJson("POST /imports", steps.formatted(path, 0, scheme, id, permissions));
+
+        assertThat(compact(outdated)).contains("BadVersion", "\"step\":0");
+        assertThat(reply.statusCode()).as(reply.body()).isEqualTo(200);
+        assertThat(get("/acls" + path).findValuesAsText("permissions")).containsExactly(permissions);
+        assertThat(get("/znodes" + path).get("data").asText()).isEqualTo("new");
+        Deadline.in(TIMEOUT)
+                .await(
+                        "the new data is recorded",
+                        () -> get("/revisions" + path).findValuesAsText("change").contains("changed"));
+        List<String> changes = get("/revisions" + path).findValuesAsText("change");
+        assertThat(changes.subList(changes.indexOf("changed"), changes.size()).contains("aclChanged"))
+                .as("the ACL precedes the data in %s", changes)
+                .isEqualTo(isProtecting);
+    }
+
     @Test
     void aTransactionThatOutgrowsItsJsonIsRejectedAsTooLong() throws Exception {
         String step = "{'create':'/" + "n".repeat(70) + "'}";
