@@ -23,7 +23,7 @@ import org.apache.zookeeper.ZooDefs;
  * Continues the numbering of sequential znodes in a copy. Otherwise a queue would lose its order and then fail with
  * NodeExists, and a new holder of a lock would have a smaller number than earlier ones.
  *
- * <p>In ZooKeeper and before format 7, no request raises the number. Each child that is created and deleted uses up one.
+ * <p>In ZooKeeper, no request raises the number. Each child that is created and deleted uses up one.
  */
 public final class Sequences {
     /** The name of the znodes that use up numbers. */

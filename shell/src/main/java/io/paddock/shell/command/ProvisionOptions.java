@@ -39,7 +39,7 @@ public final class ProvisionOptions {
     private ProvisionOptions() {}
 
     public static Syntax source(Syntax syntax) {
-        return syntax.value("path", "the znode that the source is mounted on (default: as declared, or /)", "--root")
+        return syntax.value("path", "the znode that the source is mounted on (default: as declared)", "--root")
                 .values("file", "a source that overrides it; may be given several times", "--overlay")
                 .flag("replace ${NAME} in the files of a directory too", "--env")
                 .flag("store names such as $schema and all text as written, without replacing variables", "--literal")
