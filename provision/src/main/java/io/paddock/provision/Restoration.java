@@ -36,7 +36,9 @@ public final class Restoration {
         /** All znodes get their earlier ACLs. */
         OLD_ACLS,
         /** A returning znode gets the present password hashes of its users. */
-        NEW_PASSWORDS
+        NEW_PASSWORDS,
+        /** Restored data may get the readers that the plan's warnings name. */
+        NEW_READERS
     }
 
     private final Map<String, Long> earlierCzxids;
@@ -94,7 +96,12 @@ public final class Restoration {
         refuseDisclosure(plan, changes);
         List<String> warnings = warnings(plan);
         if (!options.contains(Option.OLD_ACLS)) {
-            warnings.addAll(newReaders(plan, changes));
+            List<String> readers = newReaders(plan, changes);
+            if (!readers.isEmpty() && !options.contains(Option.NEW_READERS)) {
+                throw ShellFailure.refused("After this restore, " + String.join("; ", readers)
+                        + "; nothing was changed. To accept that, add --new-readers");
+            }
+            warnings.addAll(readers);
         }
         MarkerCopies markers = new MarkerCopies(
                 plan.actual(),

@@ -91,6 +91,7 @@ public final class RestoreCommand implements ShellCommand {
                 .value("choice", "keep or overwrite the znodes that were created again", "--recreated")
                 .flag("also restore the ACLs of existing znodes", "--acls")
                 .flag("give returning znodes their users' present passwords", "--new-passwords")
+                .flag("with --yes: accept that changed ACLs give the restored data other readers", "--new-readers")
                 .flag(ProvisionOptions.NO_NUMBERS, "--no-numbers")
                 .flag("with --yes: accept that sequence numbers may be used again", "--reuse-numbers")
                 .flag("only print the plan", "--dry-run")
@@ -210,6 +211,10 @@ public final class RestoreCommand implements ShellCommand {
         }
         if (call.has("--new-passwords")) {
             options.add(Restoration.Option.NEW_PASSWORDS);
+        }
+        // Without --yes, a person reads the warning before the question.
+        if (call.has("--new-readers") || call.has("--dry-run") || !call.has("--yes")) {
+            options.add(Restoration.Option.NEW_READERS);
         }
         return options;
     }

@@ -243,16 +243,21 @@ final class RestoreTest {
     }
 
     @Test
-    void thePlanNamesTheNewReadersOfRestoredData() throws Exception {
+    void aScriptGivesRestoredDataNewReadersOnlyOnRequest() throws Exception {
         operator.run("--operator", "-c", "create -p /read/gone x; create /read/taken x ip:10.0.0.1:r");
         try {
-            String restore = "restore /read --dry-run --at " + now();
+            String restore = "restore /read --no-backup --at " + now();
             operator.run("--operator", "-c", "delete /read/gone; set /read/taken y; setAcl -R /read ip:10.0.0.2:r");
 
-            assertThat(operator.run(status -> status == 2, "--operator", "-c", restore))
+            assertThat(operator.run(status -> status == 2, "--operator", "-c", restore + " --dry-run"))
                     .contains(
                             "everybody can read the restored data of /read/gone",
                             "ip:10.0.0.2 can read the restored data of /read/taken");
+            assertThat(operator.run(status -> status == 1, "--operator", "-c", restore + " --yes"))
+                    .contains("/read/gone", "/read/taken", "nothing was changed", "--new-readers");
+            assertThat(operator.run("--operator", "ls", "/read")).doesNotContain("gone");
+            assertThat(operator.run("--operator", "-c", restore + " --yes --new-readers; get /read/gone"))
+                    .endsWith("x\n");
         } finally {
             operator.run("--operator", "rm", "-r", "/read");
         }
