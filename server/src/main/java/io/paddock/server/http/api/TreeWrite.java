@@ -138,7 +138,9 @@ final class TreeWrite {
         return new Failure(
                 first.status(),
                 first.error(),
-                effect + String.join("; ", failures.stream().map(Failure::getMessage).toList()));
+                effect
+                        + String.join(
+                                "; ", failures.stream().map(Failure::getMessage).toList()));
     }
 
     private SequenceNumbers sequenceNumbers() throws Failure {
@@ -205,8 +207,8 @@ final class TreeWrite {
     private List<Failure> changeAcls(List<Command.SetAcl> changes) {
         List<Reply> replies;
         try {
-            replies = exchange.callAll(
-                    changes.stream().<Call>map(Call.Write::new).toList());
+            replies =
+                    exchange.callAll(changes.stream().<Call>map(Call.Write::new).toList());
         } catch (Failure lost) {
             return List.of(lost.causing("not all have their ACLs"));
         }

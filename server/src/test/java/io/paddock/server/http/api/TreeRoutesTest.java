@@ -245,7 +245,9 @@ class TreeRoutesTest {
         Deadline.in(TIMEOUT)
                 .await(
                         "the new data is recorded",
-                        () -> get("/revisions" + path).findValuesAsText("change").contains("changed"));
+                        () -> get("/revisions" + path)
+                                .findValuesAsText("change")
+                                .contains("changed"));
         List<String> changes = get("/revisions" + path).findValuesAsText("change");
         assertThat(changes.subList(changes.indexOf("changed"), changes.size()).contains("aclChanged"))
                 .as("the ACL precedes the data in %s", changes)
