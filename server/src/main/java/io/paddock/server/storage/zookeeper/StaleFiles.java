@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -73,7 +74,11 @@ public record StaleFiles(ZooKeeperFolders layout) {
             if (Files.isSymbolicLink(directory) && DurableFiles.isDirectory(directory)) {
                 // A job may name the target. The link is the only way to it, so its files go first.
                 disguise(directory);
-                places.add(setAside(directory.toRealPath()));
+                Path moved = setAside(directory.toRealPath());
+                places.add(Objects.requireNonNull(moved.getParent()));
+                // The old link leads nowhere now, and a server that switches late still needs the log.
+                Files.createSymbolicLink(freePlace(directory), moved);
+                Files.delete(directory);
             }
             if (isPresent(directory)) {
                 setAside(directory);
@@ -119,10 +124,15 @@ public record StaleFiles(ZooKeeperFolders layout) {
     }
 
     /** Each run has its own number, so none replaces the files of another. */
-    private static Path setAside(Path directory) throws IOException {
+    private static Path freePlace(Path directory) throws IOException {
         Path retired = Files.createDirectories(directory.resolveSibling(RETIRED));
-        DurableFiles.move(directory, retired.resolve(Integer.toString(freeNumber(retired))));
-        return retired;
+        return retired.resolve(Integer.toString(freeNumber(retired)));
+    }
+
+    private static Path setAside(Path directory) throws IOException {
+        Path place = freePlace(directory);
+        DurableFiles.move(directory, place);
+        return place;
     }
 
     private static void disguise(Path directory) throws IOException {

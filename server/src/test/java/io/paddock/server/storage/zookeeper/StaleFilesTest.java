@@ -89,7 +89,7 @@ class StaleFilesTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"ONE_DIRECTORY", "SEPARATE_LOG"})
+    @EnumSource(names = {"ONE_DIRECTORY", "SEPARATE_LOG", "LINKED"})
     void aServerThatSwitchesLateCanStillGetTheRetiredLog(Layout layout) throws Exception {
         StaleFiles stale = new StaleFiles(create(layout));
         assertThat(stale.whereabouts()).isEqualTo(stale.layout());
