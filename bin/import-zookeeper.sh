@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Imports the znodes of a stopped ZooKeeper server, with their ACLs, versions and times. Once Paddock serves, it moves
-# ZooKeeper's version-2 aside.
+# ZooKeeper's version-2 aside, unless that may come from a release before 3.6.
 #   import-zookeeper.sh [CONFIG]
 # CONFIG is that server's zoo.cfg; without it, its data is under ./data. For an ensemble, import only the leader, or the voter
 # that was stopped last. Start that one first, and then the others without data (docs/operate/migrate.md).

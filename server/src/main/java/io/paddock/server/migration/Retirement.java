@@ -56,7 +56,16 @@ public final class Retirement {
     public void run() {
         stale.removeEmptyDirectories();
         try {
-            if (hasServed && hasWork() && isSafe()) {
+            if (!hasServed || !hasWork() || takeover.isInProgress()) {
+                return;
+            }
+            if (takeover.needsDisabledZooKeeper()) {
+                // An import has raised no fence, so ZooKeeper could serve its old tree.
+                Fence fence = new Fence(stale.layout());
+                if (!fence.isUp()) {
+                    fence.raise();
+                }
+            } else if (ZooKeeperProcess.find(config).isEmpty()) {
                 boolean hadFiles = stale.exist();
                 List<Path> places = stale.retire();
                 isComplete = true;
@@ -71,11 +80,5 @@ public final class Retirement {
 
     private boolean hasWork() throws IOException {
         return stale.exist() || (!isComplete && new Fence(stale.layout()).isFinal());
-    }
-
-    private boolean isSafe() throws IOException {
-        return !takeover.isInProgress()
-                && !takeover.needsDisabledZooKeeper()
-                && ZooKeeperProcess.find(config).isEmpty();
     }
 }

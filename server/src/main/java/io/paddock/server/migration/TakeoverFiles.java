@@ -5,6 +5,8 @@ import io.paddock.raft.DurableFiles;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.zookeeper.Fence;
+import io.paddock.server.storage.zookeeper.StaleFiles;
 import io.paddock.server.storage.zookeeper.ZooKeeperFolders;
 import java.io.IOException;
 import java.io.StringReader;
@@ -123,14 +125,24 @@ public record TakeoverFiles(DataDirectory data) {
     }
 
     /**
-     * Returns whether the migration has seen ZooKeeper 3.4 or 3.5, and the operator has not confirmed that it is disabled.
+     * Returns whether ZooKeeper may be 3.4 or 3.5, and the operator has not confirmed that it is disabled.
      * Only a file in {@code version-2} keeps these releases from starting, so without it they would serve an empty tree.
      */
     public boolean needsDisabledZooKeeper() throws IOException {
+        if (DurableFiles.exists(data.root().resolve(DISABLED))) {
+            return false;
+        }
         Properties facts = new Properties();
         facts.load(new StringReader(textOf(profile())));
-        return facts.getProperty("version", "").matches("3\\.[45]\\..*")
-                && !DurableFiles.exists(data.root().resolve(DISABLED));
+        String version = facts.getProperty("version", "");
+        if (!version.isEmpty()) {
+            return version.matches("3\\.[45]\\..*");
+        }
+        // An import never sees ZooKeeper's process, and a migration may not.
+        StaleFiles stale = new StaleFiles(ZooKeeperFolders.of(data));
+        return stale.exist()
+                && !new Fence(stale.layout()).isFinal()
+                && !stale.layout().hasDigests();
     }
 
     /** Stores that confirmation until a rollback. */

@@ -75,7 +75,7 @@ public final class ImportMain {
         System.out.println("Imported into " + root
                 + ". Start this server first; then start the other servers of its ensemble without data."
                 + " It serves once a quorum runs.");
-        System.out.println(BackupAdvice.of(config));
+        System.out.println(BackupAdvice.afterImport(config));
     }
 
     /** The empty voters would wait for a leader with the data, and an observer never leads. */

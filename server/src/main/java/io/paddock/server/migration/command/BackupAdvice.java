@@ -2,7 +2,10 @@ package io.paddock.server.migration.command;
 
 import io.paddock.server.config.BackupSettings;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.migration.TakeoverFiles;
 import io.paddock.server.process.Launcher;
+import io.paddock.server.storage.DataDirectory;
+import java.io.IOException;
 
 /** Tells the operator of a migration or an import how backups work from now on. */
 public final class BackupAdvice {
@@ -13,6 +16,16 @@ public final class BackupAdvice {
     public static String of(ServerConfig config) {
         return "Backups: once Paddock serves, it moves version-2 aside, so a job that copies that directory fails.\n"
                 + schedule(config);
+    }
+
+    /** Like {@link #of}, for an import, which cannot require that ZooKeeper is disabled. */
+    public static String afterImport(ServerConfig config) throws IOException {
+        if (!new TakeoverFiles(DataDirectory.of(config)).needsDisabledZooKeeper()) {
+            return of(config);
+        }
+        return "Backups: version-2 stays, because ZooKeeper 3.4 or 3.5 would start empty without it, so a job that copies"
+                + " it saves old data. Disable ZooKeeper's service, and run '" + Launcher.migrateCommand()
+                + " finalize " + MigrateArguments.DISABLED + "' once Paddock serves.\n" + schedule(config);
     }
 
     static String schedule(ServerConfig config) {

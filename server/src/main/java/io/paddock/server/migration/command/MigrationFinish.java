@@ -26,9 +26,6 @@ record MigrationFinish(ServerConfig config, MigrateArguments arguments, Consumer
         DataDirectory data = DataDirectory.of(config);
         TakeoverFiles migration = new TakeoverFiles(data);
         requireServingPaddock(migration);
-        String version = ZooKeeperProfile.lastSeen(migration)
-                .map(ZooKeeperProfile::version)
-                .orElse("");
         requireDisabledZooKeeper(migration, arguments);
 
         List<Path> places = new StaleFiles(ZooKeeperFolders.of(data)).retire();
@@ -38,9 +35,6 @@ record MigrationFinish(ServerConfig config, MigrateArguments arguments, Consumer
             out.accept("ZooKeeper's old files are in "
                     + places.stream().map(Path::toString).collect(Collectors.joining(" and "))
                     + ". Paddock does not need them, so you can delete them.");
-        }
-        if (version.isEmpty()) {
-            out.accept("Disable ZooKeeper's service: a release before 3.6 could now start with an empty tree.");
         }
         out.accept(BackupAdvice.schedule(config));
     }

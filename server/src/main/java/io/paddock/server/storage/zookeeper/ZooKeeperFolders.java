@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +31,9 @@ public record ZooKeeperFolders(Path snapshots, Path logs) {
     private static final Pattern LOG = Pattern.compile("log\\.([0-9a-f]{1,16})");
     private static final int HEX = 16;
 
+    /** The record of a failed request has no digest in any release. */
+    private static final int RECORDS_FOR_DIGEST = 100;
+
     /** Returns the folders of a ZooKeeper with the same configuration. */
     public static ZooKeeperFolders of(DataDirectory data) {
         return new ZooKeeperFolders(
@@ -50,6 +54,27 @@ public record ZooKeeperFolders(Path snapshots, Path logs) {
     public List<Path> files() throws IOException {
         return Stream.concat(snapshotFiles().values().stream(), logFiles().values().stream())
                 .toList();
+    }
+
+    /** Returns whether the last log with transactions has a digest, which proves that ZooKeeper 3.6 or later wrote it. */
+    public boolean hasDigests() throws IOException {
+        for (Path file : logFiles().descendingMap().values()) {
+            try (LogFile log = new LogFile(file)) {
+                for (int read = 0; read < RECORDS_FOR_DIGEST; read++) {
+                    Optional<LoggedTransaction> record = log.next();
+                    if (record.isEmpty()) {
+                        break;
+                    }
+                    if (record.get().applyTo(new Inventory()).isPresent()) {
+                        return true;
+                    }
+                }
+                if (log.hasRecords()) {
+                    return false;
+                }
+            }
+        }
+        return false;
     }
 
     private static NavigableMap<Long, Path> filesByZxid(Path folder, Pattern names) throws IOException {
