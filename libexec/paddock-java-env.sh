@@ -52,6 +52,9 @@ note_failed_command() {
     reason="cannot include $2"
   elif [ "$1" -eq 126 ] || [ "$1" -eq 127 ]; then
     reason='has a command that cannot be run; a value with blanks needs quotes'
+  elif [[ $3 =~ \$\((\[\[?|test)[[:space:]] ]]; then
+    # A condition that is false, as in $([ -n "$DEBUG" ] && echo -Ddebug), is no failure.
+    return 0
   elif [[ $3 =~ ^([A-Z_]*(FLAGS|OPTS|OPTIONS|ARGS))\+?= ]]; then
     reason="sets ${BASH_REMATCH[1]} with a command that fails"
   else

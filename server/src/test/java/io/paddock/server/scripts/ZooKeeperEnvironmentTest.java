@@ -221,7 +221,8 @@ class ZooKeeperEnvironmentTest {
     @Test
     void anEnvironmentFileMayHaveCommandsThatFailWithoutHarm() throws Exception {
         String optional = "[ -f /missing ] && . /missing";
-        write("java.env", "ulimit -n nonsense\n. '" + write("more.env", optional) + "'\n" + optional);
+        String conditional = "JVMFLAGS=\"-Da=b $([ -d /missing ] && echo -Dc=d)\"\n";
+        write("java.env", conditional + "ulimit -n nonsense\n. '" + write("more.env", optional) + "'\n" + optional);
 
         Installation.Outcome started = run("start-server.sh", config.toString());
 
