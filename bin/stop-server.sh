@@ -13,7 +13,7 @@ require_number PADDOCK_STOP_SECONDS "$stop_seconds"
 find_java
 # A running server has its jars, so stopping it needs no build.
 find_server_jar || build_server
-data_dir=$(launcher data-directory "$@") || exit $?
+data_dir=$(data_directory "$@") || exit $?
 pid_file=$data_dir/paddock.pid
 if ! pid=$(server_process "$data_dir"); then
   printf 'No server runs with its data in %s.\n' "$data_dir" >&2

@@ -51,7 +51,7 @@ find_files() {
     # Linux limits a variable to 128 KB.
     [ "${#plan}" -gt 30000 ] || export PADDOCK_START_PLAN=$plan
   else
-    data_dir=$(launcher data-directory "$ZOOCFG" 2>/dev/null) || data_dir=
+    data_dir=$(data_directory "$ZOOCFG" 2>/dev/null) || data_dir=
   fi
   pid_file=${ZOOPIDFILE:-$data_dir/zookeeper_server.pid}
 }

@@ -31,6 +31,26 @@ launcher() (
   exec env "JAVA=${PADDOCK_FILE_JAVA:-}" "$JAVA" "${options[@]}" -cp "$(server_class_path)" io.paddock.server.launch.LaunchMain "$@"
 )
 
+# Prints the data directory. If the configuration has become unreadable, a server that was started with it still knows.
+#   data_directory [CONFIG]
+data_directory() {
+  local reason status pid word last='' status_file=''
+  { reason=$(launcher data-directory "$@" 2>&1 >&3) && return; status=$?; } 3>&1
+  for pid in $(processes_with_prefix -Dpaddock.statusFile=); do
+    while IFS= read -r -d '' word; do
+      case $word in -Dpaddock.statusFile=*) status_file=${word#*=} ;; esac
+      last=$word
+    done 2>/dev/null <"/proc/$pid/cmdline" || continue
+    case $last in /*) last=/proc/$pid/root$last ;; *) last=/proc/$pid/cwd/$last ;; esac
+    if [ "$last" -ef "${1:-}" ]; then
+      printf '%s\n' "${status_file%/*}"
+      return
+    fi
+  done
+  printf '%s\n' "$reason" >&2
+  return "$status"
+}
+
 # Sets SERVER_COMMAND, an array: everything up to the main class, which callers append. With PADDOCK_NEXT_TO_ZOOKEEPER, or
 # during a migration in DATA_DIR, the command leaves ZooKeeper's ports, memory and files alone.
 #   server_command LOGGING [DATA_DIR LOG_DIR CONFIG]
@@ -54,20 +74,11 @@ reviewed_command() {
 # Fails if the server could not start. A server may still run, so this Java loads no Java agent, and only reserves the heap.
 #   check_start [CONFIG]
 check_start() {
-  local plan option agent tested=() status=0
+  local plan status=0
   plan=$(launcher check "$@") || exit
   eval "$plan"
-  for option in "${START_OPTIONS[@]}"; do
-    case $option in
-      -javaagent:*)
-        agent=${option#*:}
-        [ -r "${agent%%=*}" ] || fail "Paddock cannot start: cannot read the agent ${agent%%=*}."
-        ;;
-      *) tested+=("$option") ;;
-    esac
-  done
   planned_command "$PADDOCK_ROOT/conf/log4j2.properties"
-  PADDOCK_LOG_LEVEL=error "${SERVER_COMMAND[@]}" "${tested[@]}" -XX:TieredStopAtLevel=1 \
+  PADDOCK_LOG_LEVEL=error "${SERVER_COMMAND[@]}" "${START_OPTIONS[@]}" -XX:TieredStopAtLevel=1 \
     io.paddock.server.tool.CheckMain "$@" || status=$?
   # These options stay, and may open a port of the running server, so a failure of Java itself proves nothing.
   if [[ $status -eq 1 && " ${SERVER_COMMAND[*]} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-}" =~ \ (@|-agent|-Xrun|-XX:(Flags|VMOptionsFile)=|-Dcom.sun.management.config.file=) ]]; then

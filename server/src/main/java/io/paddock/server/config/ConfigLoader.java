@@ -1,6 +1,7 @@
 package io.paddock.server.config;
 
 import io.paddock.raft.DurableFiles;
+import io.paddock.textfile.InvalidTextException;
 import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -76,6 +77,8 @@ public final class ConfigLoader {
         public Optional<String> read(Path path) throws ConfigException {
             try {
                 return DurableFiles.exists(path) ? Optional.of(TextFile.readLeniently(path)) : Optional.empty();
+            } catch (InvalidTextException e) {
+                throw new ConfigException(path + ":" + e.getMessage(), e);
             } catch (IOException e) {
                 throw new ConfigException(path + ": cannot be read: " + e, e);
             }

@@ -61,6 +61,7 @@ final class JvmPlanner {
     /** Java applies each of these words or rejects it, even while it skips unknown options. */
     private static final Predicate<String> NEVER_SKIPPED = matching("(?s)[^-].*|-D.*|-X?(m[xsn]|ss)[0-9].*"
             + "|-X(log(:.*)?|(loggc|share|verify|bootclasspath/a):.*|run.*|check:jni|int|comp|mixed|batch|rs|debug|noclassgc)"
+            + "|-X(showSettings(:\\w+)?|noagent|diag|future)"
             + "|-(javaagent|agentlib|agentpath):.*|-verbose(:(gc|class|jni|module))?|-(server|client|showversion|noverify)"
             + "|-([ed]s?a|(en|dis)able(system)?assertions)(:.*)?"
             + "|--(add-(opens|exports|reads|modules)|enable-(preview|native-access)|illegal-access)(=.*)?");
@@ -76,6 +77,9 @@ final class JvmPlanner {
                     + "|-javaagent.*|-agent.*|-Xrun.*|-Xbootclasspath.*|--.*|-Dcom\\.sun\\.management.*");
 
     private static final Pattern LOG_FILE = Pattern.compile("-Xloggc:(.*)|-Xlog:[^:]*:(?:file=)?([^:]*).*");
+
+    /** Its groups are the selection, the decorators, and the options of the file. */
+    private static final Pattern LOG_PARTS = Pattern.compile("(-Xlog:[^:]*):(?:\"[^\"]*\"|[^:])*:?([^:]*):?(.*)");
 
     private final Environment environment;
     private final Host host;
@@ -232,17 +236,22 @@ final class JvmPlanner {
 
     /**
      * Returns those options of a start that a check lacks next to the running server, in a form that takes no memory and
-     * opens no log. Java then rejects the same mistakes. The script only looks for the files of the agents.
+     * opens no log. Java then rejects the same mistakes. It must not load the agents.
      */
     static List<String> forCheck(List<String> start) {
         List<String> options = new ArrayList<>();
         options.add(start.contains(SkippedOptions.FLAG) ? SkippedOptions.FLAG : SkippedOptions.FLAG.replace('+', '-'));
-        start.stream()
-                .filter(option -> option.startsWith("-Xlog:") && logFile(option).isPresent())
-                .map(option -> option.replaceFirst("^(-Xlog:[^:]*):(?:\"[^\"]*\"|[^:])*(:[^:]*)?.*", "$1:stdout$2"))
-                .forEach(options::add);
+        for (String option : start) {
+            Matcher log = LOG_PARTS.matcher(option);
+            if (log.matches() && logFile(option).isPresent()) {
+                // Java reads the options of a file only where its name appears first, and refuses to rotate a device.
+                String device = "/dev" + "/".repeat(options.size()) + "null";
+                String rotation = log.group(3).isEmpty() ? "" : log.group(3) + ",";
+                options.add(log.group(1) + ":file=" + device + ":" + log.group(2) + ":" + rotation + "filecount=0");
+            }
+        }
         options.add("-Xlog:disable");
-        start.stream().filter(SIZE.or(matching("-Xm[sx].*|-javaagent:.*"))).forEach(options::add);
+        start.stream().filter(SIZE.or(matching("-Xm[sx].*"))).forEach(options::add);
         return Heap.onlyReserved(options);
     }
 

@@ -16,6 +16,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 
 /**
@@ -39,6 +41,7 @@ import java.util.stream.Collectors;
  */
 public final class LaunchMain {
     private static final String CANNOT_START = "Paddock cannot start: ";
+    private static final String AGENT = "-javaagent:";
 
     private final Environment environment;
     private final Host host = new LocalHost();
@@ -126,8 +129,26 @@ public final class LaunchMain {
         JavaCommand command = JavaCommand.parse(start.options(), start.variables(), environment::textOf);
         new JmxReview(command.properties()).run();
         new JmxFiles(command.properties()).check();
+        for (String option : start.options()) {
+            if (option.startsWith(AGENT)) {
+                checkAgent(option.substring(AGENT.length()).split("=", 2)[0]);
+            }
+        }
         environment.set("PADDOCK_NEXT_TO_ZOOKEEPER", "yes");
         return jvm().plan().assignments().array("START_OPTIONS", JvmPlanner.forCheck(start.options()));
+    }
+
+    /** An agent may open a port of the running server, so the JVM of the check cannot load it. */
+    private static void checkAgent(String file) throws IOException {
+        Manifest manifest;
+        try (JarFile jar = new JarFile(file, false)) {
+            manifest = jar.getManifest();
+        } catch (IOException unusable) {
+            throw new IOException("cannot read the agent " + file + ": expected a jar.", unusable);
+        }
+        if (manifest == null || manifest.getMainAttributes().getValue("Premain-Class") == null) {
+            throw new IOException("the jar " + file + " is no agent: its manifest lacks Premain-Class.");
+        }
     }
 
     private JvmPlan plan(String[] arguments) throws ConfigException, InvalidVariableException {

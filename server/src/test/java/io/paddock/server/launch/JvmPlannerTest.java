@@ -87,6 +87,7 @@ final class JvmPlannerTest {
     @CsvSource(delimiter = '|', textBlock = """
             true  | -Da=b -Xmx1g -Xmn8m -Xss1m -Xlog:gc*:file=gc.log -verbose:gc -server -ea -d64 -XX:MaxPermSize=64m
             true  | -javaagent:a.jar -agentlib:jdwp=a --add-opens=a/b=c --add-opens a/b=c -XX:StartFlightRecording:name=a
+            true  | -XshowSettings:vm -Xnoagent
             false | -XMx1g -xmx1g -Xmz1g -Xm1g --Xmx1g -XXMaxHeapSize=1g -javagent:a.jar --add-open=a/b=c
             false | -dzookeeper.skipACL=no -XX:+UseG1GC-Dzookeeper.a=b -XX:PermSize=1m-Dzookeeper.a=b
             """)

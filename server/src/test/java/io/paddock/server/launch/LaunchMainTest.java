@@ -172,6 +172,26 @@ class LaunchMainTest {
     }
 
     @Test
+    void aCheckPassesOnTheRotationOfALogButNotItsFile() throws IOException {
+        variables.put("JVMFLAGS", "-Xlog:gc*:file=" + folder.resolve("gc.log") + ":time:filecount=5,filesize=10MB");
+
+        assertThat(check()).isZero();
+
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .contains("'-Xlog:gc*:file=/dev/null:time:filecount=5,filesize=10MB,filecount=0'");
+    }
+
+    @Test
+    void aCheckRejectsAnAgentThatIsNoJar() throws IOException {
+        Path download = Files.writeString(folder.resolve("agent.jar"), "404 Not Found");
+        variables.put("JVMFLAGS", "-javaagent:" + download + "=7071:exporter.yaml");
+
+        assertThat(check()).isOne();
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("cannot read the agent " + download);
+    }
+
+    @Test
     void aCheckReviewsThePortForJmx() throws IOException {
         variables.put("JMXPORT", "9010");
         variables.put("JVMFLAGS", "-Dcom.sun.management.jmxremote.password.file=passwords");

@@ -193,10 +193,11 @@ class StartScriptsTest {
         assertThat(read.text()).isEqualTo("[warning: a b][serving c:1]");
     }
 
-    @Test
-    void aServerIsStoppedThoughItsConfigurationHasBecomeWrong() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"clientPort=many", "snapCount=“5000”"})
+    void aServerIsStoppedThoughItsConfigurationHasBecomeWrong(String line) throws Exception {
         Installation.Outcome started = installation.run("start-server.sh", "--daemon", config.toString());
-        writeConfig("clientPort=many\n");
+        writeConfig(line + "\n");
 
         Installation.Outcome stopped = installation.run("stop-server.sh", config.toString());
 
