@@ -5,7 +5,6 @@ import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.DefaultConsole;
 import io.paddock.server.config.ServerConfig;
-import io.paddock.server.migration.warmup.MigrationWarmUp;
 import io.paddock.server.migration.warmup.ServerStarter;
 import io.paddock.server.process.QuietLog;
 import io.paddock.server.process.SystemErrors;

@@ -154,7 +154,7 @@ final class KafkaOptionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             maxCnxns=1 | ZmaxCnxns=2 ZenforceQuota=true | ZenforceQuota=true
-            max_cnxns=1 | ZmaxCnxns=2 | ''
+            maxcnxns=1 | ZmaxCnxns=2 | ''
             ssl.keyStore.location=own.pem | Zssl.keyStore.location=k.jks Zssl.keyStore.type=JKS Zssl.keyStore.password=k Zssl.trustStore.location=t.jks Zssl.protocol=TLSv1.2 | ''
             ssl.trustStore.location=own.pem | Zssl.trustStore.location=t.jks Zssl.trustStore.password=k | ''
             ssl.keyStore.location=own.pem | Zclient.secure=true Zssl.trustStore.location=t.jks | ''

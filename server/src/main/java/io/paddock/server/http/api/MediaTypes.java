@@ -1,5 +1,6 @@
 package io.paddock.server.http.api;
 
+import io.paddock.outcome.ErrorCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 
 /** Reads the headers {@code Content-Type} and {@code Accept}, and the strings that they describe. */
 final class MediaTypes {
+    private static final int UNSUPPORTED_TYPE = 415;
     private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?([^\";\\s]*)");
     private static final Pattern WEIGHT = Pattern.compile("(?i);\\s*q=(\\d(?:\\.\\d*)?|\\.\\d+)");
 
@@ -48,7 +50,7 @@ final class MediaTypes {
         try {
             return named.find() ? Charset.forName(named.group(1)) : StandardCharsets.UTF_8;
         } catch (IllegalArgumentException unknown) {
-            throw RequestCheck.unsupportedType("the charset in Content-Type is unknown; send UTF-8");
+            throw unsupportedType("the charset in Content-Type is unknown; send UTF-8");
         }
     }
 
@@ -60,5 +62,9 @@ final class MediaTypes {
         } catch (CharacterCodingException invalid) {
             return Optional.empty();
         }
+    }
+
+    static Failure unsupportedType(String message) {
+        return new Failure(UNSUPPORTED_TYPE, Failure.nameOf(ErrorCode.BAD_ARGUMENTS), message);
     }
 }

@@ -22,7 +22,6 @@ import java.util.regex.Pattern;
  * own. So this class knows the headers that change what a request does, and lets all others pass.
  */
 final class RequestCheck {
-    private static final int UNSUPPORTED_TYPE = 415;
     private static final int NOT_IMPLEMENTED = 501;
 
     /** No operation honours these headers. */
@@ -150,7 +149,7 @@ final class RequestCheck {
                     NOT_IMPLEMENTED, Failure.nameOf(ErrorCode.UNIMPLEMENTED), "Transfer-Encoding must be chunked");
         }
         if (!listsOnly("content-encoding", "identity")) {
-            throw unsupportedType("the server decodes no Content-Encoding; leave it out, and send the bytes to store");
+            throw MediaTypes.unsupportedType("the server decodes no Content-Encoding; leave it out, and send the bytes to store");
         }
         String type = MediaTypes.typeOf(request.header("content-type"));
         if (operation.body().equals(ApiOperation.Body.NONE)) {
@@ -161,7 +160,7 @@ final class RequestCheck {
         } else if (operation.body().type().equals(ApiNames.JSON)
                 ? !JSON_TYPES.matcher(type).matches()
                 : type.startsWith("multipart/")) {
-            throw unsupportedType("this operation does not read the Content-Type " + type + "; send "
+            throw MediaTypes.unsupportedType("this operation does not read the Content-Type " + type + "; send "
                     + operation.body().type());
         }
     }
@@ -182,9 +181,5 @@ final class RequestCheck {
 
     private static Failure unsupported(String header) {
         return Failure.badRequest("this operation does not support the header " + header);
-    }
-
-    static Failure unsupportedType(String message) {
-        return new Failure(UNSUPPORTED_TYPE, Failure.nameOf(ErrorCode.BAD_ARGUMENTS), message);
     }
 }

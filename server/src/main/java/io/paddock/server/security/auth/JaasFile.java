@@ -22,10 +22,11 @@ import javax.security.auth.login.LoginException;
  * The JAAS configuration of this JVM, as Java reads it. Immutable.
  *
  * @param entries its contents
- * @param section the name of this server's section, which may be missing
+ * @param section the name of this server's section
+ * @param hasSection whether the configuration has that section
  * @param sections the names before braces in the file, including the names of sections; empty if there is no file
  */
-record JaasFile(Configuration entries, String section, List<String> sections) {
+record JaasFile(Configuration entries, String section, boolean hasSection, List<String> sections) {
 
     /** Java's type of configuration that reads a file. */
     private static final String TYPE = "JavaLoginConfig";
@@ -45,6 +46,11 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
 
     JaasFile {
         sections = List.copyOf(sections);
+    }
+
+    /** An application's own configuration may fail only when it is asked for a section, so this asks at once. */
+    private JaasFile(Configuration entries, String section, List<String> sections) {
+        this(entries, section, entries.getAppConfigurationEntry(section) != null, sections);
     }
 
     /**
@@ -73,10 +79,6 @@ record JaasFile(Configuration entries, String section, List<String> sections) {
             throw new IOException("it has " + String.join("; it has ", slips));
         }
         return jaas;
-    }
-
-    boolean hasSection() {
-        return entries.getAppConfigurationEntry(section) != null;
     }
 
     /** Returns the login modules of the section, with their options. */

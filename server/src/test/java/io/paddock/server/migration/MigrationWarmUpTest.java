@@ -1,8 +1,10 @@
-package io.paddock.server.migration.warmup;
+package io.paddock.server.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.server.migration.warmup.EnsembleWarmUp;
+import io.paddock.server.migration.warmup.ServerStarter;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.PaddockStarter;
 import java.io.IOException;
