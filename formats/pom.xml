@@ -19,7 +19,7 @@
       <!-- Byte-order marks. The version is that of ZooKeeper's client. -->
       <groupId>commons-io</groupId>
       <artifactId>commons-io</artifactId>
-      <version>2.17.0</version>
+      <version>2.22.0</version>
     </dependency>
   </dependencies>
 </project>

@@ -1,6 +1,6 @@
 # Read by the scripts in bin: whether a class cache fits, and when it is trained. Not a program.
 # shellcheck shell=bash
-# A class cache is an archive such as server-17.jsa, and for a server on Java 25 also the AOT cache next to it. The file
+# A class cache is an archive such as server-25.jsa, and for a server also the AOT cache next to it. The file
 # ARCHIVE.stamp names the Java and the jars for which paddock-train.sh has made them.
 
 # Prints what Java compares before it uses a cache for the class path $1.
@@ -9,8 +9,6 @@ cache_identity() {
   directory=${jar%/*}/
   printf '%s\n' "$JAVA_UPDATE" "${1//"$directory"/}"
   date -r "$jar" +%s
-  # Later releases accept jars that have moved together.
-  if [ "$JAVA_RELEASE" -lt 21 ]; then printf '%s\n' "$directory"; fi
 }
 
 # Whether the archive $1 was made for this Java and the class path $2, and nothing was written since.
@@ -28,8 +26,7 @@ is_cache_current() {
 #   cache_options ARCHIVE CLASS_PATH [TAKES_AOT_CACHE]
 cache_options() {
   # Java then compares checksums, and starts without a corrupt file. Otherwise it would run its content.
-  CACHE_OPTIONS=(-XX:+VerifySharedSpaces '-Xlog:cds*=off')
-  if [ "$JAVA_RELEASE" -ge 25 ]; then CACHE_OPTIONS+=('-Xlog:aot*=off'); fi
+  CACHE_OPTIONS=(-XX:+VerifySharedSpaces '-Xlog:cds*=off' '-Xlog:aot*=off')
   is_cache_current "$1" "$2" || return 0
   if [ -n "${3:-}" ] && [ -s "${1%.jsa}.aot" ] && [ -r "${1%.jsa}.aot" ]; then
     CACHE_OPTIONS+=("-XX:AOTCache=${1%.jsa}.aot")

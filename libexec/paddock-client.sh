@@ -71,7 +71,7 @@ shell_command() {
   # Scripts and health checks leave no process behind.
   if [ -t 0 ] && is_shell_cache_due; then (start_training --background shell) || true; fi
   # Start-up counts for scripts: the quick compiler alone, the small collector, classes from an archive.
-  DEFAULT_OPTIONS=("-XX:TieredStopAtLevel=$COMPILER_LEVEL" -XX:+UseSerialGC -Xlog:disable -Xlog:all=off -Djdk.console=java.base)
+  DEFAULT_OPTIONS=("-XX:TieredStopAtLevel=$COMPILER_LEVEL" -XX:+UseSerialGC -Xlog:disable -Xlog:all=off)
   DEFAULT_OPTIONS+=("${CACHE_OPTIONS[@]}")
   split_options "$@"
   choose_options

@@ -1,7 +1,7 @@
 # Read by the scripts in bin: where Paddock is, its Java, and which servers run. Not a program.
 # shellcheck shell=bash
 PADDOCK_ROOT=$(cd -P "${BASH_SOURCE[0]%/*}/.." && pwd)
-PADDOCK_JAVA_MIN=17
+PADDOCK_JAVA_MIN=25
 
 fail() {
   printf '%s\n' "$*" >&2
@@ -68,9 +68,18 @@ find_jar() {
   [ -n "$JAR" ]
 }
 
-# Runs Maven in the checkout, apart from the caller's input, output and build lock. The wrapper downloads a missing Maven.
+# Whether the path has Maven 3.10 or newer.
+has_maven() {
+  [[ $(cd / && mvn -B -q --version 2>/dev/null) =~ ^(3\.[1-9][0-9]|[4-9])\. ]]
+}
+
+# Runs Maven in the checkout, apart from the caller's input, output and build lock. The wrapper downloads a fitting Maven.
 quiet_maven() {
-  (cd "$PADDOCK_ROOT" && "$(command -v mvn || echo ./mvnw)" -q -B "$@") </dev/null >&2 9>&-
+  (
+    maven=./mvnw
+    if has_maven; then maven=mvn; fi
+    cd "$PADDOCK_ROOT" && "$maven" -q -B "$@"
+  ) </dev/null >&2 9>&-
 }
 
 # Call before a build. Maven writes into existing jars, which would break a running server or shell: they keep the originals.

@@ -64,7 +64,7 @@ note_failed_command() {
   PADDOCK_FILE_FAULT="$paddock_file $reason."
 }
 
-# ZooKeeper also runs on Java 8 and 11. If JAVA_HOME names one of those, looks for a newer one, first in the folder $1.
+# ZooKeeper also runs on older releases of Java. If JAVA_HOME names one, looks for a newer one, first in the folder $1.
 replace_old_java() {
   local home old=${JAVA_HOME:-}
   if [ -z "$old" ] || find_own_java || is_usable_java "$old/bin/java"; then return; fi

@@ -137,10 +137,9 @@ run_tool() {
   shift
   if [ -n "${CLASSPATH:-}" ]; then extra=$(launcher class-path) || exit; fi
   split_properties "${JAVA_TOOL_OPTIONS:-}" "${JDK_JAVA_OPTIONS:-}" "${SERVER_JVMFLAGS:-}" "${JVMFLAGS:-}"
-  allow_native_access
   cache_options "$(server_archive)" "$(server_class_path)"
   class_path_options "$(server_class_path)$extra"
-  GIVEN_OPTIONS+=(${ACCESS_OPTIONS[@]+"${ACCESS_OPTIONS[@]}"} "${CACHE_OPTIONS[@]}")
+  GIVEN_OPTIONS+=("${ACCESS_OPTIONS[@]}" "${CACHE_OPTIONS[@]}")
   # Java reads these variables by itself. They may name another collector, or print into the output.
   # The tool gets them under other names, to find the settings in argument files.
   PADDOCK_LAUNCH_JAVA_TOOL_OPTIONS=${JAVA_TOOL_OPTIONS:-} PADDOCK_LAUNCH_JDK_JAVA_OPTIONS=${JDK_JAVA_OPTIONS:-} \

@@ -1,6 +1,9 @@
 # Read by the scripts in bin: the JVM options of programs that start without the launcher. Not a program.
 # shellcheck shell=bash
 
+# Java warns of what Netty, RocksDB and JLine do unless it is allowed.
+ACCESS_OPTIONS=(--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow)
+
 # Sets GIVEN_OPTIONS, an array. As in ZooKeeper's scripts, the arguments are split at blanks, also those between lines.
 split_options() {
   local option words=() IFS=$' \t\r\n'
@@ -49,15 +52,7 @@ choose_options() {
     if [ -z "$has_collector" ] || ! is_collector "$option"; then JAVA_OPTIONS+=("$option"); fi
   done
   if [ -n "$has_tuning" ] && [ -z "$has_other" ]; then JAVA_OPTIONS+=(-XX:+IgnoreUnrecognizedVMOptions); fi
-  allow_native_access
-  JAVA_OPTIONS+=(${ACCESS_OPTIONS[@]+"${ACCESS_OPTIONS[@]}"} "$@")
-}
-
-# Sets ACCESS_OPTIONS, an array. Later releases of Java warn of what Netty, RocksDB and JLine do unless it is allowed.
-allow_native_access() {
-  ACCESS_OPTIONS=()
-  if [ "$JAVA_RELEASE" -ge 22 ]; then ACCESS_OPTIONS+=(--enable-native-access=ALL-UNNAMED); fi
-  if [ "$JAVA_RELEASE" -ge 23 ]; then ACCESS_OPTIONS+=(--sun-misc-unsafe-memory-access=allow); fi
+  JAVA_OPTIONS+=("${ACCESS_OPTIONS[@]}" "$@")
 }
 
 is_collector() {

@@ -31,13 +31,13 @@
       <!-- YAML sources: a grammar of this size is not written twice; it tells line and column of an error. -->
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
-      <version>2.5</version>
+      <version>2.7</version>
     </dependency>
     <dependency>
       <!-- The changed lines of a long value in a plan. -->
       <groupId>io.github.java-diff-utils</groupId>
       <artifactId>java-diff-utils</artifactId>
-      <version>4.16</version>
+      <version>4.18</version>
     </dependency>
     <dependency>
       <!-- JSON sources: the streaming reader alone, which tells line and column of an error. -->

@@ -112,7 +112,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>notices</id>
@@ -199,7 +199,7 @@
         <!-- Runs applications with different libraries as projects of their own, with the artifacts that users get. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-invoker-plugin</artifactId>
-        <version>3.10.1</version>
+        <version>3.11.0</version>
         <configuration>
           <skipInstallation>${applications.skip}</skipInstallation>
           <skipInvocation>${applications.skip}</skipInvocation>

@@ -21,7 +21,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - name: Build the packages with their list of libraries
         run: ./mvnw -B -Dunchecked -Dmaven.test.skip=false -DskipTests -pl dist -am package

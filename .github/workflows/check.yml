@@ -29,24 +29,22 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - name: Install Git and a JDK
+      - name: Install Git
         run: |
           apt-get -q update
-          apt-get -q -y --no-install-recommends install ca-certificates curl git openjdk-17-jdk-headless
+          apt-get -q -y --no-install-recommends install ca-certificates curl git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
           # The upgrade tests build earlier releases.
           fetch-depth: 0
-      # The image takes its runtime from a JDK 25. Everything else runs on Debian's Java 17.
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
           java-version: 25
-      - name: Return to Java 17
-        run: |
-          printf '%s\n' "PADDOCK_RUNTIME_JDK=$JAVA_HOME" JAVA_HOME=/usr/lib/jvm/java-17-openjdk-amd64 >>"$GITHUB_ENV"
-          echo /usr/lib/jvm/java-17-openjdk-amd64/bin >>"$GITHUB_PATH"
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       # The tests of the Helm chart get Kubernetes from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
       - uses: actions/cache@v4

@@ -39,19 +39,11 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        id: runtime
         with:
           distribution: temurin
           java-version-file: dist/src/self-contained/.java-version
-      # The last one is the default, which compiles.
-      - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          java-version: 17
       - uses: azure/setup-helm@v4
       - name: Build the release
-        env:
-          PADDOCK_RUNTIME_JDK: ${{ steps.runtime.outputs.path }}
         run: dist/release
       - name: Start the archive on this CPU
         working-directory: ${{ runner.temp }}

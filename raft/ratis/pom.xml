@@ -47,7 +47,7 @@
         <!-- Before the compiler, whose class path has what this writes. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <?m2e ignore?>

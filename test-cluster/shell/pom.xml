@@ -67,21 +67,21 @@
       <!-- Needed by zkCli, whose output the tests compare with the shell's. -->
       <groupId>commons-cli</groupId>
       <artifactId>commons-cli</artifactId>
-      <version>1.9.0</version>
+      <version>1.11.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- Needed by the ZooKeeper that the tests embed as a second ensemble. -->
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>
-      <version>4.1.12.1</version>
+      <version>4.2.40</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <!-- Needed by the ZooKeeper that the tests embed as a second ensemble. -->
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.5</version>
+      <version>1.1.10.13</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

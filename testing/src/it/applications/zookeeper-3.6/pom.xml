@@ -9,6 +9,7 @@
   <artifactId>zookeeper-3.6</artifactId>
 
   <properties>
+    <jupiter.version>5.14.4</jupiter.version>
     <tests>client-tests</tests>
     <kept>zookeeper-jute-3.6.4 slf4j-api-1.7.36</kept>
   </properties>

@@ -33,7 +33,7 @@ final class StandardStreams {
     }
 
     /**
-     * Java 17 has no isatty, and JLine takes too long to load for a single command. So every character device except
+     * A call of isatty, also through JLine, takes too long to link for a single command. So every character device except
      * for /dev/null and /dev/full counts as a terminal.
      */
     private static boolean isTerminal(Path descriptor) {

@@ -44,7 +44,7 @@ class StartScriptTest {
     }
 
     @Test
-    void java25IsAllowedToLoadNativeLibrariesWithoutAWarning() throws Exception {
+    void javaIsAllowedToLoadNativeLibrariesWithoutAWarning() throws Exception {
         start("C.UTF-8", "25");
 
         assertThat(folder.resolve("jdk/bin/java.arguments")).content().contains(" --enable-native-access=ALL-UNNAMED ");
@@ -66,8 +66,8 @@ class StartScriptTest {
     void aShortCommandAtATerminalTrainsTheCacheOfLaterOnes() throws Exception {
         startAtATerminal("ls", "/");
 
-        start("C.UTF-8", "17", "shell.sh", "await", folder + "/home/shell/target/shell-17.jsa.stamp");
-        start("C.UTF-8", "17");
+        start("C.UTF-8", "25", "shell.sh", "await", folder + "/home/shell/target/shell-25.jsa.stamp");
+        start("C.UTF-8", "25");
 
         assertThat(folder.resolve("jdk/bin/java.arguments")).content().contains("-XX:SharedArchiveFile=");
     }
@@ -75,18 +75,18 @@ class StartScriptTest {
     @Test
     void theClassesAreArchivedAgainOnlyAfterAnUpdateOfJava() throws Exception {
         Path archivings = folder.resolve("jdk/bin/java.archivings");
-        train("17.0.1");
-        train("17.0.1");
+        train("25.0.1");
+        train("25.0.1");
         assertThat(Files.readAllLines(archivings)).hasSize(1);
 
-        train("17.0.2");
+        train("25.0.2");
 
         assertThat(Files.readAllLines(archivings)).hasSize(2);
     }
 
     @Test
     void twoReleasesOfJavaKeepAnArchiveEach() throws Exception {
-        for (String version : List.of("17", "25", "17", "25")) {
+        for (String version : List.of("25", "26", "25", "26")) {
             train(version);
         }
 
@@ -96,7 +96,7 @@ class StartScriptTest {
 
     private void startAtATerminal(String... arguments) throws IOException {
         input = Redirect.from(new File("/dev/ptmx"));
-        start("C.UTF-8", "17", "shell.sh", arguments);
+        start("C.UTF-8", "25", "shell.sh", arguments);
         input = Redirect.PIPE;
     }
 
@@ -112,7 +112,7 @@ class StartScriptTest {
     }
 
     private String start(String locale) throws IOException {
-        return start(locale, "17.0.1");
+        return start(locale, "25.0.1");
     }
 
     @BeforeEach

@@ -32,8 +32,6 @@ interface Host extends ConfigEnvironment.TextFiles {
     /** Returns the memory within a container's limit. Java finds that wherever it is mounted, but may miss those of parents. */
     long memoryBytes();
 
-    int javaRelease();
-
     boolean isLinux();
 
     /** The ids of a user and its primary group. */

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param given the operator's options, which follow and override them
  * @param reports properties from which the server logs the options that are left out
  * @param variables new values for the variables that Java reads by itself
- * @param takesAotCache whether this Java can use Paddock's AOT cache with these options
+ * @param takesAotCache whether Java can use Paddock's AOT cache with these options
  * @param classPath the text that follows Paddock's own class path
  * @param isAlone whether the server may take ZooKeeper's name. The command that stops ZooKeeper at a cutover may, like
  *     Kafka's, end every process with that name

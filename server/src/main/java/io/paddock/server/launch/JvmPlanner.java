@@ -30,11 +30,6 @@ final class JvmPlanner {
     /** OpenJDK declares this option in globals_linux.hpp. On other systems, Java does not start with it. */
     private static final Predicate<String> LINUX_ONLY = matching("-XX:[+-]UseTransparentHugePages");
 
-    /** Java 25 has no thread that samples statistics, and warns of the option for it. */
-    private static final Predicate<String> SAMPLING = matching("-XX:PerfDataSamplingInterval=.*");
-
-    private static final int RELEASE_WITHOUT_SAMPLING = 25;
-
     private static final Predicate<String> OPENS_PORT =
             matching(JMX + ".*\\.port=.*|-javaagent:.*|-agentlib:jdwp=.*|-Xrunjdwp:.*");
     private static final Predicate<String> SIZE =
@@ -59,17 +54,16 @@ final class JvmPlanner {
     private static final Predicate<String> HIDES_PROPERTY = matching("-X.*-D[a-z].*=.*");
 
     /** Java applies each of these words or rejects it, even while it skips unknown options. */
-    private static final Predicate<String> NEVER_SKIPPED = matching("(?s)[^-].*|-D.*|-X?(m[xsn]|ss)[0-9].*"
-            + "|-X(log(:.*)?|(loggc|share|verify|bootclasspath/a):.*|run.*|check:jni|int|comp|mixed|batch|rs|debug|noclassgc)"
-            + "|-X(showSettings(:\\w+)?|noagent|diag|future)"
-            + "|-(javaagent|agentlib|agentpath):.*|-verbose(:(gc|class|jni|module))?|-(server|client|showversion|noverify)"
-            + "|-([ed]s?a|(en|dis)able(system)?assertions)(:.*)?"
-            + "|--(add-(opens|exports|reads|modules)|enable-(preview|native-access)|illegal-access)(=.*)?");
+    private static final Predicate<String> NEVER_SKIPPED = matching(
+            "(?s)[^-].*|-D.*|-X?(m[xsn]|ss)[0-9].*"
+                    + "|-X(log(:.*)?|(loggc|share|verify|bootclasspath/a):.*|run.*|check:jni|int|comp|mixed|batch|rs|debug|noclassgc)"
+                    + "|-X(showSettings(:\\w+)?|noagent|diag|future)"
+                    + "|-(javaagent|agentlib|agentpath):.*|-verbose(:(gc|class|jni|module))?|-(server|client|showversion|noverify)"
+                    + "|-([ed]s?a|(en|dis)able(system)?assertions)(:.*)?"
+                    + "|--(add-(opens|exports|reads|modules)|enable-(preview|native-access)|illegal-(native-)?access|sun-misc-unsafe-memory-access)(=.*)?");
 
     private static final Predicate<String> TUNING =
             matching("(?s)-XX:[+-]?\\w+([=:].*)?").and(HIDES_PROPERTY.negate());
-
-    private static final int AOT_RELEASE = 25;
 
     /** Java refuses the cache next to options for archives. It would use no archive at all with other modules or pointers. */
     private static final Predicate<String> EXCLUDES_AOT_CACHE =
@@ -270,7 +264,6 @@ final class JvmPlanner {
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .filter(option -> host.isLinux() || !LINUX_ONLY.test(option))
-                .filter(option -> host.javaRelease() < RELEASE_WITHOUT_SAMPLING || !SAMPLING.test(option))
                 .forEach(fromFile::add);
     }
 
@@ -297,13 +290,9 @@ final class JvmPlanner {
                 options.removeIf(kind);
             }
         }
-        // Later releases of Java warn of what Netty and RocksDB do unless it is allowed.
-        if (host.javaRelease() >= 22) {
-            options.add("--enable-native-access=ALL-UNNAMED");
-        }
-        if (host.javaRelease() >= 23) {
-            options.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        // Java warns of what Netty and RocksDB do unless it is allowed.
+        options.add("--enable-native-access=ALL-UNNAMED");
+        options.add("--sun-misc-unsafe-memory-access=allow");
         return options;
     }
 
@@ -341,9 +330,8 @@ final class JvmPlanner {
                 .filter(report -> !report.getValue().isEmpty())
                 .map(report -> "-D" + Launcher.PREFIX + report.getKey() + "=" + report.getValue())
                 .toList();
-        boolean takesAotCache = host.javaRelease() >= AOT_RELEASE
-                && Stream.concat(fromFile.stream(), withImplicit(given).stream())
-                        .noneMatch(EXCLUDES_AOT_CACHE);
+        boolean takesAotCache =
+                Stream.concat(fromFile.stream(), withImplicit(given).stream()).noneMatch(EXCLUDES_AOT_CACHE);
         return new JvmPlan(heap, defaults, given, reports, implicit, takesAotCache, classPath.suffix(), isAlone);
     }
 

@@ -134,11 +134,6 @@ final class LocalHost implements Host {
     }
 
     @Override
-    public int javaRelease() {
-        return Runtime.version().feature();
-    }
-
-    @Override
     public boolean isLinux() {
         return System.getProperty("os.name").equals("Linux");
     }

@@ -29,7 +29,6 @@ final class InMemoryHost implements Host {
     private final Map<Path, String> files = new TreeMap<>();
     private final Map<String, String> variables = new TreeMap<>(Map.of("PADDOCK_ROOT", "/paddock"));
     private final Set<Path> readOnly = new HashSet<>();
-    private int javaRelease = 17;
     private int cpuCount = 8;
     private long memoryBytes = Long.MAX_VALUE;
     private boolean isLinux = true;
@@ -66,11 +65,6 @@ final class InMemoryHost implements Host {
 
     InMemoryHost readOnly(String path) {
         readOnly.add(Path.of(path));
-        return this;
-    }
-
-    InMemoryHost withJava(int release) {
-        javaRelease = release;
         return this;
     }
 
@@ -165,11 +159,6 @@ final class InMemoryHost implements Host {
     @Override
     public long memoryBytes() {
         return memoryBytes;
-    }
-
-    @Override
-    public int javaRelease() {
-        return javaRelease;
     }
 
     @Override

@@ -12,6 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class JvmPlannerTest {
+    private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
+    private static final String UNSAFE_ACCESS = "--sun-misc-unsafe-memory-access=allow";
+
     private final InMemoryHost host = new InMemoryHost();
 
     @ParameterizedTest
@@ -29,7 +32,8 @@ final class JvmPlannerTest {
         JvmPlan plan = host.with("/data/takeover SERVER_JVMFLAGS=-Dkept=yes " + variables)
                 .jvmPlan();
 
-        assertThat(plan.defaults()).containsExactly("-Xmx" + heap, "-Xms64m", "-XX:+UseParallelGC");
+        assertThat(plan.defaults())
+                .containsExactly("-Xmx" + heap, "-Xms64m", "-XX:+UseParallelGC", NATIVE_ACCESS, UNSAFE_ACCESS);
         assertThat(plan.given()).containsExactly("-Dkept=yes");
     }
 
@@ -141,16 +145,8 @@ final class JvmPlannerTest {
     void theOperatorsTenuringReplacesTheDefault(String variable) throws Exception {
         host.file("/paddock/conf/jvm.options", "-XX:InitialTenuringThreshold=1");
 
-        assertThat(host.with(variable).jvmPlan().defaults()).containsExactly("-Xmx1g", "-Xms64m", SkippedOptions.FLAG);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"17, true", "24, true", "25, false"})
-    void onlyAJavaThatSamplesStatisticsGetsTheOptionForIt(int release, boolean isGiven) throws Exception {
-        String sampling = "-XX:PerfDataSamplingInterval=1000";
-        host.withJava(release).file("/paddock/conf/jvm.options", sampling);
-
-        assertThat(host.jvmPlan().defaults().contains(sampling)).isEqualTo(isGiven);
+        assertThat(host.with(variable).jvmPlan().defaults())
+                .containsExactly("-Xmx1g", "-Xms64m", NATIVE_ACCESS, UNSAFE_ACCESS, SkippedOptions.FLAG);
     }
 
     @ParameterizedTest
@@ -224,17 +220,15 @@ final class JvmPlannerTest {
 
     @ParameterizedTest
     @CsvSource({
-        "25, JVMFLAGS=-Xmx2g~-Dkept=yes, true",
-        "24, JVMFLAGS=-Xmx2g, false",
-        "25, JMXPORT=9010, false",
-        "25, JAVA_TOOL_OPTIONS=-Xshare:off, false",
-        "25, JVMFLAGS=@options, false",
-        "25, JVMFLAGS=-javaagent:a.jar, false"
+        "JVMFLAGS=-Xmx2g~-Dkept=yes, true",
+        "JMXPORT=9010, false",
+        "JAVA_TOOL_OPTIONS=-Xshare:off, false",
+        "JVMFLAGS=@options, false",
+        "JVMFLAGS=-javaagent:a.jar, false"
     })
-    void theAotCacheIsUsedWhereJavaAcceptsIt(int release, String variable, boolean isUsed) throws Exception {
+    void theAotCacheIsUsedWhereJavaAcceptsIt(String variable, boolean isUsed) throws Exception {
         host.file("/data/options", "-XX:SharedArchiveFile=own.jsa");
 
-        assertThat(host.withJava(release).with(variable).jvmPlan().takesAotCache())
-                .isEqualTo(isUsed);
+        assertThat(host.with(variable).jvmPlan().takesAotCache()).isEqualTo(isUsed);
     }
 }

@@ -404,7 +404,7 @@ class StartScriptsTest {
         Installation.Outcome found = installation.call("JAVA_HOME='" + folder.resolve("jdk-11") + "' find_java");
 
         assertThat(found.status()).isEqualTo(1);
-        assertThat(found.text()).startsWith("Paddock needs Java 17 or newer, but found 11 in " + java.toRealPath());
+        assertThat(found.text()).startsWith("Paddock needs Java 25 or newer, but found 11 in " + java.toRealPath());
     }
 
     @ParameterizedTest

@@ -67,7 +67,7 @@ class TrainingTest {
         // At the lowest priority, a training would starve next to other tests.
         Path renice = Files.writeString(java.resolveSibling("renice"), "#!/bin/sh\necho \"renice $*\" >priority\n");
         Files.setPosixFilePermissions(renice, PosixFilePermissions.fromString("rwxr-xr-x"));
-        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     }
 
     @AfterEach
@@ -145,7 +145,7 @@ class TrainingTest {
         run("for i in 1 2 3 4 5; do " + ATTEMPT + "; done");
         assertThat(trainings()).hasSize(3);
 
-        run("echo 'JAVA_VERSION=\"17.0.2\"' >jdk/release", ATTEMPT);
+        run("echo 'JAVA_VERSION=\"25.0.2\"' >jdk/release", ATTEMPT);
         assertThat(trainings()).hasSize(4);
     }
 
@@ -161,23 +161,23 @@ class TrainingTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "echo 'JAVA_VERSION=\"17.0.2\"' >jdk/release",
+                "echo 'JAVA_VERSION=\"25.0.2\"' >jdk/release",
                 "touch -t 200001010000 \"$target\"/*.jar",
                 "touch \"$target/lib/plugin.jar\"",
                 "touch -r \"$target\"/*.stamp -d '+1 second' \"$target\"/*.jsa",
                 "rm \"$target\"/*.jsa",
-                "echo other >\"$target/server-17.jsa.stamp\"",
+                "echo other >\"$target/server-25.jsa.stamp\"",
                 "mv installed* moved; bin=$PWD/moved/bin"
             })
     void anOutdatedCacheIsNotUsedUntilItIsTrainedAgain(String change) throws Exception {
         trainingIs(SUCCEEDS);
-        assertThat(run(PREPARE, ATTEMPT, PRINT_OPTIONS)).contains("server-17.jsa");
+        assertThat(run(PREPARE, ATTEMPT, PRINT_OPTIONS)).contains("server-25.jsa");
 
         List<String> options =
                 run(change, PRINT_OPTIONS, ATTEMPT, PRINT_OPTIONS).lines().toList();
 
-        assertThat(options.get(0)).doesNotContain("server-17.jsa");
-        assertThat(options.get(1)).contains("server-17.jsa");
+        assertThat(options.get(0)).doesNotContain("server-25.jsa");
+        assertThat(options.get(1)).contains("server-25.jsa");
         assertThat(trainings()).hasSize(2);
     }
 

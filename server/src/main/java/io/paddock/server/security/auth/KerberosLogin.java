@@ -2,12 +2,12 @@ package io.paddock.server.security.auth;
 
 import io.paddock.raft.PeerAuthentication;
 import java.io.IOException;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosTicket;
 import javax.security.sasl.Sasl;
@@ -57,7 +57,7 @@ final class KerberosLogin implements PeerLogin {
         }
         Subject current = subject;
         String target = serviceHost.equals(ANY_HOST) ? host.toLowerCase(Locale.ROOT) : serviceHost;
-        PrivilegedExceptionAction<SaslClient> maker = () -> Sasl.createSaslClient(
+        Callable<SaslClient> maker = () -> Sasl.createSaslClient(
                 new String[] {KerberosService.MECHANISM},
                 null,
                 service,
@@ -66,8 +66,8 @@ final class KerberosLogin implements PeerLogin {
                 null);
         SaslClient client;
         try {
-            client = Subject.doAs(current, maker);
-        } catch (PrivilegedActionException failed) {
+            client = Subject.callAs(current, maker);
+        } catch (CompletionException failed) {
             throw new SaslException("this server cannot authenticate to " + service + "/" + target, failed.getCause());
         }
         if (client == null) {

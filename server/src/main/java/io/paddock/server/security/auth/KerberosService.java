@@ -2,9 +2,9 @@ package io.paddock.server.security.auth;
 
 import io.paddock.server.config.KerberosSettings;
 import java.io.IOException;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import java.util.function.UnaryOperator;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
@@ -100,12 +100,11 @@ final class KerberosService implements SaslMechanism {
     @Override
     public SaslServer newServer() throws SaslException {
         // Pass no host: Java would look it up in DNS, in the event loop. The subject has only one principal anyway.
-        PrivilegedExceptionAction<SaslServer> maker =
-                () -> Sasl.createSaslServer(MECHANISM, service, null, Map.of(), this::authorize);
+        Callable<SaslServer> maker = () -> Sasl.createSaslServer(MECHANISM, service, null, Map.of(), this::authorize);
         SaslServer server;
         try {
-            server = Subject.doAs(subject, maker);
-        } catch (PrivilegedActionException failed) {
+            server = Subject.callAs(subject, maker);
+        } catch (CompletionException failed) {
             throw new SaslException("this server cannot act as the Kerberos service " + service, failed.getCause());
         }
         if (server == null) {

@@ -2,8 +2,8 @@ package io.paddock.server.security.auth;
 
 import io.paddock.raft.PeerAuthentication;
 import java.io.IOException;
-import java.security.PrivilegedActionException;
-import java.security.PrivilegedExceptionAction;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
 import javax.security.auth.Subject;
 import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
@@ -30,15 +30,15 @@ final class SaslClientSide implements PeerAuthentication.Side {
         if (isFirst && !client.hasInitialResponse()) {
             return NOTHING;
         }
-        PrivilegedExceptionAction<byte[]> evaluation = () -> client.evaluateChallenge(token);
+        Callable<byte[]> evaluation = () -> client.evaluateChallenge(token);
         try {
-            byte[] answer = Subject.doAs(subject, evaluation);
+            byte[] answer = Subject.callAs(subject, evaluation);
             return answer == null ? NOTHING : answer;
-        } catch (PrivilegedActionException failed) {
-            throw failure(failed.getCause());
-        } catch (IllegalArgumentException | IndexOutOfBoundsException nonsense) {
+        } catch (CompletionException failed) {
+            Throwable cause = failed.getCause();
             // Java throws these for invalid tokens.
-            throw failure(new SaslException("invalid token", nonsense));
+            boolean isInvalid = cause instanceof IllegalArgumentException || cause instanceof IndexOutOfBoundsException;
+            throw failure(isInvalid ? new SaslException("invalid token", cause) : cause);
         }
     }
 

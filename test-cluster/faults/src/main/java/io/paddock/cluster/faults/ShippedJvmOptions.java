@@ -12,7 +12,6 @@ import java.util.List;
  */
 public final class ShippedJvmOptions {
     private static final int CPUS_FOR_USUAL_OPTIONS = 4;
-    private static final int RELEASE_WITHOUT_SAMPLING = 25;
     private static final String ASSERTIONS = "-ea:io.paddock.server...";
 
     private ShippedJvmOptions() {}
@@ -34,8 +33,6 @@ public final class ShippedJvmOptions {
                 .map(String::strip)
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .filter(option -> isLinux || !option.endsWith("UseTransparentHugePages"))
-                .filter(option -> Runtime.version().feature() < RELEASE_WITHOUT_SAMPLING
-                        || !option.contains("PerfDataSamplingInterval"))
                 .toList();
     }
 }

@@ -22,11 +22,11 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.PrivilegedExceptionAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import javax.security.auth.Subject;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
@@ -240,10 +240,10 @@ final class KerberosTest {
         assertThatIsRefused(ensemble, client -> asBob(KerberosTest::ticketForAnotherService));
     }
 
-    private static byte[] asBob(PrivilegedExceptionAction<byte[]> action) throws Exception {
+    private static byte[] asBob(Callable<byte[]> action) throws Exception {
         LoginContext bob = new LoginContext("bob");
         bob.login();
-        return Subject.doAs(bob.getSubject(), action);
+        return Subject.callAs(bob.getSubject(), action);
     }
 
     private static void assertThatIsRefused(LocalEnsemble ensemble, Talk talk) throws Exception {

@@ -252,7 +252,7 @@ final class ImageTest {
     void aManifestWithOneVolumeKeepsItsLogThereAndRunsOneJvmBeforeTheServer() throws Exception {
         Path data = volume();
         Path java = volume();
-        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"17\"\n");
+        Files.writeString(java.resolve("release"), "JAVA_VERSION=\"26\"\n");
         Files.setPosixFilePermissions(
                 Files.writeString(
                         Files.createDirectory(java.resolve("bin")).resolve("java"),

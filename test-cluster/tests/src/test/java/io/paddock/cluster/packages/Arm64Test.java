@@ -91,7 +91,7 @@ final class Arm64Test {
     /** QEMU runs only this program. The kernel knows nothing of it. */
     private void writeEmulatedJava() throws IOException {
         Path parts = Installation.partsOfOtherMachines();
-        Path home = parts.resolve("arm64/usr/lib/jvm/java-17-openjdk-arm64");
+        Path home = parts.resolve("arm64/usr/lib/jvm/java-25-openjdk-arm64");
         Path java = Files.createDirectories(directory.resolve("java/bin")).resolve("java");
         Files.writeString(
                 java,

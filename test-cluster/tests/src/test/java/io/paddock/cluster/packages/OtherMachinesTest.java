@@ -89,8 +89,6 @@ final class OtherMachinesTest {
 
     static Stream<Arguments> machines() throws IOException {
         return Stream.of(
-                Arguments.of("Java 21", "JAVA_HOME=/mnt/parts/java-21/lib/jvm"),
-                Arguments.of("Java 25", "JAVA_HOME='" + SelfContainedPackages.jdk() + "'"),
                 Arguments.of("German", locale("de_DE.UTF-8")),
                 Arguments.of("Turkish", locale("tr_TR.UTF-8")),
                 Arguments.of("Arabic digits", locale("ar_EG.UTF-8")),
