@@ -33,11 +33,11 @@ public final class Console implements HttpService {
     private static final String PAGE = "/";
     private static final String FOLDER = "/console/";
     private static final String INDEX = "index.html";
-    private static final String CODEMIRROR = "/META-INF/resources/webjars/codemirror/5.65.19/";
+    private static final String CODEMIRROR = "/META-INF/resources/webjars/codemirror/5.65.21/";
 
     /** Libraries in jars of their own. The versions are the same as in the pom. */
     private static final Map<String, String> LIBRARIES = Map.of(
-            "js-yaml.js", "/META-INF/resources/webjars/js-yaml/4.3.1/dist/js-yaml.mjs",
+            "js-yaml.js", "/META-INF/resources/webjars/js-yaml/4.3.3/dist/js-yaml.mjs",
             "codemirror.css", CODEMIRROR + "lib/codemirror.css",
             "codemirror.js", CODEMIRROR + "lib/codemirror.js",
             "codemirror-brackets.js", CODEMIRROR + "addon/edit/matchbrackets.js",
