@@ -13,10 +13,16 @@ const NUMBERS_MAX = 100_000;
 const EMPTY_CONTAINER_NUMBER_MAX = 100;
 
 /**
+ * An existing znode, as `readSubtree` returns it.
+ *
+ * @typedef {Omit<import('./source.js').Wanted, 'hasSubtreeAcl'> & {stat: {version: number, aversion: number}}} Znode
+ */
+
+/**
  * @typedef {object} Change
  * @property {'create' | 'set' | 'setAcl' | 'advance' | 'delete'} action
  * @property {string} path
- * @property {object} [before] the current znode
+ * @property {Znode} [before]
  * @property {boolean} [isSecret] whether a record forbids showing its data
  * @property {import('./source.js').Wanted} [after]
  */

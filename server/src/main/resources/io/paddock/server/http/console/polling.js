@@ -18,7 +18,11 @@ export async function poll(load, ms, signal, failed) {
   }
 }
 
-/** Waits for some time, or until the user comes back to the page. */
+/**
+ * Waits for some time, or until the user comes back to the page.
+ *
+ * @returns {Promise<void>}
+ */
 function pause(ms, signal) {
   return new Promise(resolve => {
     const end = () => {
