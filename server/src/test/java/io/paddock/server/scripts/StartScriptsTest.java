@@ -436,11 +436,16 @@ class StartScriptsTest {
 
     /** Changes a source, and lets a script build with this command in the place of Maven. */
     private void buildWith(String script, String command) throws Exception {
+        buildWith(script, "3.10.0", command);
+    }
+
+    private void buildWith(String script, String mavenVersion, String command) throws Exception {
         Path pom = Files.writeString(installation.script("../pom.xml").normalize(), "newer than the jar");
         // Files that are written within a few milliseconds have the same time.
         Files.setLastModifiedTime(pom, FileTime.from(Instant.now().plusSeconds(2)));
         Path maven = Files.createDirectories(folder.resolve("maven")).resolve("mvn");
-        Files.writeString(maven, "#!/bin/sh\n" + command + "\n");
+        Files.writeString(
+                maven, "#!/bin/sh\ncase $* in *--version) echo " + mavenVersion + "; exit ;; esac\n" + command + "\n");
         Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwxr-xr-x"));
         installation.runProgram(
                 Path.of("env"),
@@ -467,6 +472,16 @@ class StartScriptsTest {
         buildWith("echo \"$@\" >arguments; exit 1");
 
         assertThat(installation.script("../arguments")).content().contains(" -pl server,shell ");
+    }
+
+    @Test
+    void aMachineWithAnOldMavenBuildsWithTheWrapper() throws Exception {
+        Path wrapper = Files.writeString(installation.script("../mvnw"), "#!/bin/sh\necho wrapper >used; exit 1\n");
+        Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        buildWith("start-server.sh", "3.9.11", "echo installed >used; exit 1");
+
+        assertThat(installation.script("../used")).hasContent("wrapper");
     }
 
     @Test
