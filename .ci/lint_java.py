@@ -26,6 +26,8 @@ JAVAC_OPTIONS = [
     "--release", "25", "-encoding", "UTF-8", "-implicit:none", "-Werror",
     # Libraries lack the classes of some annotations, and of optional jars.
     "-Xlint:all,-processing,-classfile,-path",
+    # Direct reads need ExtendedOpenOption, whose warning no annotation ends.
+    "-XDignore.symbol.file",
     # A link in a comment must lead somewhere.
     "-Xdoclint:reference",
     "-XDcompilePolicy=simple", "--should-stop=ifError=FLOW",

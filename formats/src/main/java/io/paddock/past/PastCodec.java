@@ -22,23 +22,26 @@ public final class PastCodec {
 
     /** Appends a record. */
     public static void write(PastRecord record, DataOutputStream out) throws IOException {
-        if (record instanceof PastRecord.Found found) {
-            out.write('z');
-            BackupWriter.encode(found.znode(), out);
-            out.writeInt(found.children());
-        } else if (record instanceof PastRecord.Sequence sequence) {
-            begin('s', record, out);
-            out.writeInt(sequence.next());
-        } else if (record instanceof PastRecord.Changed change) {
-            begin('c', record, out);
-            out.writeLong(change.timeMs());
-            out.writeLong(change.zxid());
-            BackupWriter.encodeText(change.operation(), out);
-            out.writeLong(change.session());
-            BackupWriter.encodeText(change.user(), out);
-            BackupWriter.encodeText(change.address(), out);
-        } else {
-            begin('p', record, out);
+        switch (record) {
+            case PastRecord.Found found -> {
+                out.write('z');
+                BackupWriter.encode(found.znode(), out);
+                out.writeInt(found.children());
+            }
+            case PastRecord.Sequence sequence -> {
+                begin('s', record, out);
+                out.writeInt(sequence.next());
+            }
+            case PastRecord.Changed change -> {
+                begin('c', record, out);
+                out.writeLong(change.timeMs());
+                out.writeLong(change.zxid());
+                BackupWriter.encodeText(change.operation(), out);
+                out.writeLong(change.session());
+                BackupWriter.encodeText(change.user(), out);
+                BackupWriter.encodeText(change.address(), out);
+            }
+            default -> begin('p', record, out);
         }
     }
 

@@ -297,10 +297,10 @@ final class Claim {
     private List<String> others(List<PlanStep> changes, Set<String> kept) {
         Ownership before = withoutAdoption(scope, actual, marker);
         if (!before.isPartial() && marker.isPresent()) {
-            return List.of();
+            return new ArrayList<>();
         }
         if (actual.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         Set<String> changed =
                 changes.stream().filter(this::isOverwriting).map(PlanStep::path).collect(Collectors.toSet());

@@ -104,7 +104,7 @@ final class YamlSource {
                         "the file has " + documents.size()
                                 + " YAML documents, separated by ---; select some with --document NUMBER, or store the file in one znode with 'put PATH @FILE' or by applying its directory");
             }
-            return List.of(documents.isEmpty() ? SourceNode.nothing(file) : convert(documents.get(0)));
+            return new ArrayList<>(List.of(documents.isEmpty() ? SourceNode.nothing(file) : convert(documents.get(0))));
         }
         List<SourceNode> selected = new ArrayList<>();
         for (int number : numbers) {

@@ -7,6 +7,7 @@ import io.paddock.provision.SourceReader.Substitution;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +53,8 @@ class SourceMeaningTest {
             boolean hasMark = charset.startsWith("UTF") && random.nextBoolean();
             String text = oneOf(random, EDITS).apply(SAMPLES.get(name));
             String saved = text.replace("\n", oneOf(random, List.of("\n", "\r\n", "\r")));
-            Path file = Files.write(directory.resolve(name), ((hasMark ? "\ufeff" : "") + saved).getBytes(charset));
+            Path file = Files.write(
+                    directory.resolve(name), ((hasMark ? "\ufeff" : "") + saved).getBytes(Charset.forName(charset)));
             boolean isReadable = charset.equals("UTF-8")
                     || (charset.startsWith("UTF-16") && hasMark)
                     || (charset.equals("windows-1252") && name.endsWith(".properties"));

@@ -285,7 +285,7 @@ public final class RaftNode implements AutoCloseable {
             return;
         }
         // This future cannot fail, because the listener only passes the outcome on.
-        CompletableFuture<RaftClientReply> unused =
+        CompletableFuture<RaftClientReply> _ =
                 future.whenComplete((reply, failure) -> listener.submitted(RatisTypes.outcome(reply, failure)));
     }
 

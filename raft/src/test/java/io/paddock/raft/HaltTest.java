@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +26,7 @@ class HaltTest {
             TestNode only = ensemble.leader();
             only.state().poison("bad");
 
-            CompletableFuture<SubmitOutcome> unused = only.submit("bad");
+            var _ = only.submit("bad");
 
             Wait.until("the halt", () -> !only.halts().isEmpty());
             assertThat(only.halts()).hasSize(1);

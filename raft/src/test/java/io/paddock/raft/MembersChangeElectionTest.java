@@ -12,7 +12,6 @@ import io.paddock.ratis.server.protocol.TermIndex;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -124,7 +123,7 @@ final class MembersChangeElectionTest {
             append(ensemble, membersEntry(1, 2, demoted, old));
 
             // The server may restart Raft before it answers.
-            Future<?> unused = ensemble.peer(1)
+            var _ = ensemble.peer(1)
                     .append(
                             1,
                             LAST,

@@ -320,7 +320,7 @@ class MembersTest {
     static void awaitRestartOfRaft(TestNode node, RaftServer.Division before) {
         Wait.until(
                 "Raft to restart",
-                () -> node.raft().division() != before || !node.halts().isEmpty());
+                () -> !before.equals(node.raft().division()) || !node.halts().isEmpty());
         assertThat(node.halts()).isEmpty();
     }
 

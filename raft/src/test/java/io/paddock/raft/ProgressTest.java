@@ -178,7 +178,7 @@ final class ProgressTest {
         start(3, 0);
         leader.state().hold("y");
 
-        CompletableFuture<SubmitOutcome> unused = leader.submit("y");
+        var _ = leader.submit("y");
 
         assertThat(awaitSuccessor().write("z")).isEqualTo(SubmitOutcome.APPLIED);
         awaitStall(leader, Stall.Cause.APPLY);

@@ -181,7 +181,7 @@ class RaftNodeTest {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
             TestNode only = ensemble.leader();
             only.state().hold("x");
-            CompletableFuture<SubmitOutcome> unused = only.submit("x");
+            var _ = only.submit("x");
             only.state().awaitHolding();
 
             assertThatThrownBy(only::stop)

@@ -135,7 +135,7 @@ final class RoleChangeTest {
         return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false))
                 .filter(thread -> thread.getThreadName().equals("raft-end"))
                 .anyMatch(thread ->
-                        thread.getLockOwnerId() == Thread.currentThread().getId());
+                        thread.getLockOwnerId() == Thread.currentThread().threadId());
     }
 
     @Test

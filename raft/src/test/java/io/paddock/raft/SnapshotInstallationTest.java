@@ -58,7 +58,7 @@ class SnapshotInstallationTest {
 
     /** A follower that fetches the snapshot at once may restart Raft before it answers. */
     private static void offerOnce(PlayedLeader leader, long first) {
-        boolean unused = isOver(leader, first);
+        var _ = isOver(leader, first);
     }
 
     private static boolean asksForEntries(PlayedLeader leader, long first) {

@@ -37,7 +37,7 @@ public final class ClassLoadingMain {
         String config = folder + ".cfg";
         FutureTask<Optional<IOException>> trial = new FutureTask<>(() -> {
             Files.writeString(Path.of(config), "clientPort=2181\ndataDir=" + folder);
-            Main unused = new Main(new String[] {config});
+            var _ = new Main(new String[] {config});
             return EnsembleWarmUp.run(folder, SERVERS, new PaddockStarter(fatal), port -> {
                 RequestWarmUp.run(port);
                 if (arguments.length > 1) {

@@ -68,7 +68,7 @@ final class ServerRun {
     private synchronized void leave() {
         waiting = Optional.empty();
         if (hasEnded) {
-            boolean unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
     }
 }

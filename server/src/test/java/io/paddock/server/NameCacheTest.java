@@ -29,7 +29,7 @@ class NameCacheTest {
     /** Prepares its process as a server does. No public method of Java returns the times in use. */
     static final class PrintTimes {
         public static void main(String[] arguments) throws ReflectiveOperationException {
-            Main unused = new Main(arguments);
+            var _ = new Main(arguments);
             Class<?> policy = Class.forName("sun.net.InetAddressCachePolicy");
             System.out.println("found " + policy.getMethod("get").invoke(null) + ", missing "
                     + policy.getMethod("getNegative").invoke(null) + ".");

@@ -172,7 +172,7 @@ final class RunningShell implements CommandHost {
         try {
             new ProcessBuilder("sh", "-c", "kill -CONT $PPID").start().waitFor();
             // If the signal does not arrive, there is nothing else to wait for.
-            boolean unused = taken.await(SIGNALS_MS_MAX, TimeUnit.MILLISECONDS);
+            var _ = taken.await(SIGNALS_MS_MAX, TimeUnit.MILLISECONDS);
         } finally {
             Signals.unregister("CONT", before);
         }

@@ -48,7 +48,7 @@ class InterruptedApplyTest {
     private Path directory;
 
     /** How an apply ends. */
-    private enum End {
+    enum End {
         /** Ctrl-C, while a request is lost. */
         INTERRUPTED,
         /** The rollback file stays as it was when a request left that the server then applied. */
@@ -115,7 +115,7 @@ class InterruptedApplyTest {
         ExitStatus status = shell.run("-c", apply + backup);
         relay.beforeEachWrite(() -> true);
         // The reply may have overtaken the interrupt.
-        boolean unused = Thread.interrupted();
+        var _ = Thread.interrupted();
         boolean isReached = requests.get() >= at;
         String write = hasWriter && end != End.OVERTAKEN ? writeOnce(client, expected, true) : "";
         String story = "seed " + SEED + ", request " + at + ", " + write + "\n"

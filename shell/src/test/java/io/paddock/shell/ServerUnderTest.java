@@ -120,6 +120,6 @@ public final class ServerUnderTest implements ParameterResolver {
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         return context.getRoot()
                 .getStore(ExtensionContext.Namespace.GLOBAL)
-                .getOrComputeIfAbsent("server under test", key -> Server.start(), Server.class);
+                .computeIfAbsent("server under test", key -> Server.start(), Server.class);
     }
 }

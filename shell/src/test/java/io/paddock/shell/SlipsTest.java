@@ -207,7 +207,7 @@ class SlipsTest {
             }
             case WRONG_DIRECTORY -> {
                 String cd = random.nextBoolean() ? "cd /anne; " : "cd ''; ";
-                return List.of("-k", "-c", cd + command.replace("/ann/", ""));
+                return new ArrayList<>(List.of("-k", "-c", cd + command.replace("/ann/", "")));
             }
         }
         return words;
@@ -587,7 +587,7 @@ class SlipsTest {
                     .forEach((path, znode) ->
                             znodes.put("/" + ZnodePaths.relative(root, path), description.apply(znode)));
         } catch (KeeperException.NoAuthException closed) {
-            return Map.of("/", "has a znode that Bob may not read");
+            return new HashMap<>(Map.of("/", "has a znode that Bob may not read"));
         }
         return znodes;
     }

@@ -49,20 +49,15 @@ public final class ControlCodec {
 
     /** Returns the batch that stands for the record. */
     public static Batch toBatch(ControlRecord record) {
-        if (record instanceof ControlRecord.RequestFormat request) {
-            return formatBatch(REQUESTED_FORMAT, request.format());
-        } else if (record instanceof ControlRecord.SetFormat set) {
-            return formatBatch(FORMAT, set.format());
-        } else if (record instanceof ControlRecord.SetClusterId cluster) {
-            return batch(CLUSTER_ID, cluster.id(), 1);
-        } else if (record instanceof ControlRecord.Purge purge) {
-            return batch(PURGE, purge.number(), 1);
-        } else if (record instanceof ControlRecord.RestoreUpload restore) {
-            return batch(RESTORE, restore.upload(), 1);
-        } else if (record instanceof ControlRecord.RestoreVerified restore) {
-            return batch(VERIFIED_RESTORE, restore.version(), 1);
-        }
-        return batch(RESTORE_OUTCOME, ((ControlRecord.RejectUpload) record).upload(), 1);
+        return switch (record) {
+            case ControlRecord.RequestFormat request -> formatBatch(REQUESTED_FORMAT, request.format());
+            case ControlRecord.SetFormat set -> formatBatch(FORMAT, set.format());
+            case ControlRecord.SetClusterId cluster -> batch(CLUSTER_ID, cluster.id(), 1);
+            case ControlRecord.Purge purge -> batch(PURGE, purge.number(), 1);
+            case ControlRecord.RestoreUpload restore -> batch(RESTORE, restore.upload(), 1);
+            case ControlRecord.RestoreVerified restore -> batch(VERIFIED_RESTORE, restore.version(), 1);
+            case ControlRecord.RejectUpload rejected -> batch(RESTORE_OUTCOME, rejected.upload(), 1);
+        };
     }
 
     private static Batch formatBatch(int origin, int format) {

@@ -163,7 +163,7 @@ final class Overlay {
         });
         if (left[0] < 0) {
             meter.addReached(Cost.REQUEST_MAX + 1);
-            return List.of();
+            return new ArrayList<>();
         }
         paths.sort(null);
         return paths;
@@ -213,7 +213,7 @@ final class Overlay {
      */
     List<Write> endStep() {
         if (touched.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         if (touched.size() > 2) {
             touched.sort(PARENTS_FIRST);

@@ -105,7 +105,7 @@ public final class SessionTable {
     public List<String> ephemerals(long sessionId) {
         TextSet paths = pathsOf(sessionId);
         if (paths.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<String> sorted = new ArrayList<>(paths);
         Collections.sort(sorted);

@@ -211,7 +211,7 @@ public final class WriteBehindStore implements StateStore {
     }
 
     private Publisher publisher() {
-        long thread = Thread.currentThread().getId();
+        long thread = Thread.currentThread().threadId();
         if (applyThreadId != thread) {
             applyThreadId = thread;
         }
@@ -272,7 +272,7 @@ public final class WriteBehindStore implements StateStore {
 
     @Override
     public long countDescendants(String path, LoadControl control) {
-        if (Thread.currentThread().getId() == applyThreadId) {
+        if (Thread.currentThread().threadId() == applyThreadId) {
             return new PublishedPaths(disk, chain).forEachDescendant(path, found -> {});
         }
         writeAll();

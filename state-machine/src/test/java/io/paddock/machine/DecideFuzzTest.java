@@ -213,7 +213,7 @@ class DecideFuzzTest {
 
     private List<AclEntry> acl() {
         if (random.nextInt(3) > 0) {
-            return List.of(new AclEntry(31, "world", "anyone"));
+            return new ArrayList<>(List.of(new AclEntry(31, "world", "anyone")));
         }
         List<AclEntry> acl = new ArrayList<>();
         for (int i = random.nextInt(4); i > 0; i--) {

@@ -36,6 +36,7 @@ public final class PaddockExtension implements ParameterResolver {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // JUnit 5 lacks computeIfAbsent.
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         Class<?> type = parameter.getParameter().getType();
         ExtensionContext ofClass =

@@ -15,7 +15,7 @@ public final class ShellFailure extends RuntimeException {
     private static final String OVERTAKEN = "OVERTAKEN";
     private static final String STOPPED = "Stopped";
 
-    private final ExitStatus status;
+    private final transient ExitStatus status;
     private final String kind;
     private final String originalKind;
     private final String hint;

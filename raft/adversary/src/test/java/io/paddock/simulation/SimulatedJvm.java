@@ -118,7 +118,7 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public void unpark(Thread thread) {
-        SimulatedThread known = threads.get(thread.getId());
+        SimulatedThread known = threads.get(thread.threadId());
         if (known != null) {
             known.hasPermit = true;
             if (known.state == State.PARKED) {
@@ -131,7 +131,7 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public void begin(Thread thread) {
-        SimulatedThread known = threads.get(thread.getId());
+        SimulatedThread known = threads.get(thread.threadId());
         // Also if it has the turn already: it may have got it only to be killed.
         if (known != null && !known.hasBegun) {
             known.hasBegun = true;
@@ -166,7 +166,7 @@ final class SimulatedJvm implements Machine {
     public void join(Thread thread, long nanos) throws InterruptedException {
         simulation.checkAlive();
         simulation.throwIfInterrupted();
-        if (threads.containsKey(thread.getId())) {
+        if (threads.containsKey(thread.threadId())) {
             SimulatedThread self = simulation.current();
             locks.tryEnter(thread, self, 1);
             locks.await(thread, self);
@@ -179,7 +179,7 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public void interrupt(Thread thread) {
-        SimulatedThread known = threads.get(thread.getId());
+        SimulatedThread known = threads.get(thread.threadId());
         if (known != null) {
             known.isInterrupted = true;
             if (known.state != State.ENTERING) {
@@ -190,7 +190,7 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public boolean isInterrupted(Thread thread, boolean isCleared) {
-        SimulatedThread known = threads.get(thread.getId());
+        SimulatedThread known = threads.get(thread.threadId());
         boolean was = known != null && known.isInterrupted;
         if (isCleared && was) {
             known.isInterrupted = false;
@@ -200,12 +200,12 @@ final class SimulatedJvm implements Machine {
 
     @Override
     public boolean isAlive(Thread thread) {
-        return threads.containsKey(thread.getId());
+        return threads.containsKey(thread.threadId());
     }
 
     @Override
     public Thread.State stateOf(Thread thread) {
-        SimulatedThread known = threads.get(thread.getId());
+        SimulatedThread known = threads.get(thread.threadId());
         if (known == null) {
             return thread.getState();
         }

@@ -124,7 +124,7 @@ public final class Simulation {
     private SimulatedThread register(Thread thread, SimulatedProcess process) {
         ThreadSeeds.set(thread, random.nextLong());
         SimulatedThread known = new SimulatedThread(thread, process);
-        threads.put(thread.getId(), known);
+        threads.put(thread.threadId(), known);
         process.threads.add(known);
         return known;
     }
@@ -359,7 +359,7 @@ public final class Simulation {
     void leave() {
         SimulatedThread self = current;
         self.state = State.ENDED;
-        threads.remove(self.thread.getId());
+        threads.remove(self.thread.threadId());
         self.process.threads.remove(self);
         if (self.isKilled) {
             Turn.pass(killer.thread);
@@ -412,7 +412,7 @@ public final class Simulation {
 
     /** Whether the caller was interrupted. */
     public boolean isInterrupted() {
-        SimulatedThread known = threads.get(Thread.currentThread().getId());
+        SimulatedThread known = threads.get(Thread.currentThread().threadId());
         return known != null && known.isInterrupted;
     }
 

@@ -216,7 +216,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
             if (isRetryDue && isRunning()) {
                 // The pause after a failure limits the rate. The next regular heartbeat is a quarter timeout away.
                 isRetryDue = false;
-                Sending unused = send(true, Integer.MAX_VALUE);
+                var _ = send(true, Integer.MAX_VALUE);
             }
             Sending last = Sending.SENT;
             while (isRunning() && last == Sending.SENT) {
@@ -346,11 +346,11 @@ public final class PipelinedLogAppender extends LogAppenderBase
     @GuardedBy("turn")
     private void sendForReads() throws IOException {
         if (sentRound < reports.readRounds().round() && isVoter()) {
-            Sending unused = send(true, Integer.MAX_VALUE);
+            var _ = send(true, Integer.MAX_VALUE);
         }
         ReadIndex answer = readIndex.getAndSet(null);
         if (answer != null) {
-            Sending unused = sendCommit(0);
+            var _ = sendCommit(0);
             link.answer(answer);
         }
     }
@@ -379,7 +379,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
     private Sending sendNext(int bytesMax) throws IOException {
         if (isProbeDue()) {
             // Before the entries, so that the follower answers at once.
-            Sending unused = send(true, bytesMax);
+            var _ = send(true, bytesMax);
         }
         Sending sending = send(false, bytesMax);
         return sending == Sending.NOTHING ? sendCommit(notifications.holdMs(hasClients)) : sending;

@@ -27,6 +27,7 @@ final class QuorumCache {
         return known(members).isMetByPair();
     }
 
+    @SuppressWarnings("ReferenceEquality") // Equality would compare all members for each entry.
     private Known known(RaftConfiguration members) {
         Known last = known;
         if (last.members() != members) {

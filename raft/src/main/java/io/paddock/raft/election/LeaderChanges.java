@@ -95,7 +95,7 @@ public final class LeaderChanges {
         }
         progress.warn(cause.get(), "transfers the leadership");
         // The transfer logs its outcome, and is repeated later if necessary.
-        CompletionStage<Boolean> unused = resign();
+        var _ = resign();
         return true;
     }
 
@@ -124,7 +124,7 @@ public final class LeaderChanges {
                 .ifPresent(target -> {
                     LOG.info("transferring the leadership to server {}, which has a higher priority", target);
                     // The transfer logs its outcome, and is repeated later if necessary.
-                    CompletionStage<Boolean> unused = transfer(RatisTypes.peerId(target), timeouts.electionMaxMs());
+                    var _ = transfer(RatisTypes.peerId(target), timeouts.electionMaxMs());
                 });
     }
 

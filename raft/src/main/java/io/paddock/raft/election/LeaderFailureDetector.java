@@ -387,7 +387,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
                 && view().filter(now -> LeaderLossVote.isLonger(now.last(), candidate.last()))
                         .isPresent()
                 && mayClaim()) {
-            boolean unused = campaign(candidate.term(), OptionalInt.empty(), false);
+            var _ = campaign(candidate.term(), OptionalInt.empty(), false);
         }
         return reply;
     }

@@ -61,7 +61,7 @@ final class VoterPoll {
         for (int voter : others(claim, leader)) {
             threads.execute(() -> {
                 try {
-                    boolean unused = ask(voter, claim, false);
+                    var _ = ask(voter, claim, false);
                 } catch (IOException unheard) {
                     LOG.debug("server {} did not answer whether the leader works", voter, unheard);
                 }

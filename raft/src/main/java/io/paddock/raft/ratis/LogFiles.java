@@ -33,7 +33,7 @@ final class LogFiles {
     /** The segments in {@code directory} by index; none if there is no such directory. */
     static List<Segment> segments(Path directory) throws IOException {
         if (!DurableFiles.isDirectory(directory)) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Segment> segments = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {

@@ -143,7 +143,7 @@ public final class SnapshotInstallation {
         LOG.info("the log of leader {} begins at {}: fetching its snapshot", offer.leader(), offer.first());
         Path target = snapshots.unfinished();
         // isFetched() returns the outcome.
-        CompletionStage<Object> unused = source.fetch(offer.leader(), target)
+        CompletionStage<Object> _ = source.fetch(offer.leader(), target)
                 .handleAsync(
                         (position, failure) -> {
                             finish(offer, target, position, failure);

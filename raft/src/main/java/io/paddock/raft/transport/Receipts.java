@@ -70,7 +70,7 @@ final class Receipts implements FrameChannel.Progress {
             Receipt receipt =
                     new Receipt(repeated.getServerRequest().getCallId(), now - heartbeatNanos, following.applied());
             // After a failure there is no receipt, and the request itself gets the error.
-            CompletableFuture<Void> unused =
+            CompletableFuture<Void> _ =
                     server.appendEntriesAsync(repeated).thenAccept(reply -> confirm(reply, receipt));
         } catch (IOException | RuntimeException rejected) {
             LOG.debug("{} gets no receipt", channel, rejected);

@@ -17,7 +17,7 @@ final class Senders<C> {
 
     /** Called for each request, because after a pause this server may read an abandoned connection last. */
     void sentBy(RaftPeerId sender, C connection) {
-        if (newest.get(sender) != connection) {
+        if (!connection.equals(newest.get(sender))) {
             newest.put(sender, connection);
         }
     }
@@ -25,7 +25,7 @@ final class Senders<C> {
     /** Called when a connection has ended. Returns the server whose newest connection it was, if any. */
     Optional<RaftPeerId> ended(C connection) {
         return newest.entrySet().stream()
-                .filter(entry -> entry.getValue() == connection)
+                .filter(entry -> entry.getValue().equals(connection))
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .filter(sender -> newest.remove(sender, connection));

@@ -106,7 +106,7 @@ final class FlushedAppendTest {
     void entriesAfterAConflictAreAnsweredOnceFlushed() throws Exception {
         append(1, 0, 7).get(30, TimeUnit.SECONDS);
         disk.hold();
-        CompletableFuture<Void> unused = append(1, 8, 8);
+        var _ = append(1, 8, 8);
         disk.awaitFlush();
         CompletableFuture<Void> answer = append(2, 3, 3);
         // Makes the writer flush both entries of the new term together.
@@ -122,7 +122,7 @@ final class FlushedAppendTest {
     void entriesAfterAConflictDoNotCountAsFlushedWhileTheWriterIsBehind() throws Exception {
         append(1, 0, 7).get(30, TimeUnit.SECONDS);
         disk.hold();
-        CompletableFuture<Void> unused = append(1, 8, 8);
+        var _ = append(1, 8, 8);
         disk.awaitFlush();
 
         CompletableFuture<Void> answer = append(2, 3, 4);

@@ -416,7 +416,7 @@ public final class OperatorServices implements AutoCloseable {
         try {
             // A check of the health reads the state of Raft and the store, which close next.
             for (ExecutorService threads : List.of(restores, monitoring, measuring, limits)) {
-                boolean unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+                var _ = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -33,9 +33,9 @@ record ConnectionTasks(ChannelHandlerContext context) implements Executor {
     void whileOpen(long delayMs, Runnable task) {
         Future<?> timer = context.executor().schedule(() -> run(task), delayMs, TimeUnit.MILLISECONDS);
         ChannelFuture closed = context.channel().closeFuture();
-        ChannelFutureListener cancel = unused -> timer.cancel(false);
+        ChannelFutureListener cancel = _ -> timer.cancel(false);
         closed.addListener(cancel);
-        timer.addListener(unused -> closed.removeListener(cancel));
+        timer.addListener(_ -> closed.removeListener(cancel));
     }
 
     /** Runs the task now. Only for the event loop. */

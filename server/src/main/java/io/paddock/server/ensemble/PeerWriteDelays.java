@@ -165,7 +165,7 @@ public final class PeerWriteDelays implements EnsembleDelay {
             }
             isAsked = true;
             askedMs = nowMs();
-            CompletionStage<Void> unused = peers.status(id)
+            CompletionStage<Void> _ = peers.status(id)
                     .thenApply(PeerWriteDelays::delayIn)
                     .exceptionally(unreachable -> OptionalLong.empty())
                     .thenAccept(delay -> later(0, () -> answered(delay)));

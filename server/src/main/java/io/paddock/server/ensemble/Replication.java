@@ -223,7 +223,7 @@ public final class Replication {
 
     private void forward(byte[] batch) {
         // The batcher sends it again when there is a connection.
-        boolean unused = membership.peers().send(batch);
+        var _ = membership.peers().send(batch);
         raft.writeForwarded();
     }
 

@@ -87,7 +87,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
                 progress.report(TakeoverProgress.Phase.AGREEING, obstacle());
                 boolean isQuick =
                         System.nanoTime() - changedNanos < QUICK_FOR_NANOS && (!stances.isEmpty() || own.hasAdopted());
-                boolean unused = changes.tryAcquire(isQuick ? QUICK_MS : SLOW_MS, TimeUnit.MILLISECONDS);
+                var _ = changes.tryAcquire(isQuick ? QUICK_MS : SLOW_MS, TimeUnit.MILLISECONDS);
             }
         }
         progress.report(

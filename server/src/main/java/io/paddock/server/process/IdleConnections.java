@@ -39,7 +39,7 @@ public final class IdleConnections {
     public void closeOldest(Predicate<Channel> chosen) {
         takeOldest(chosen).ifPresent(channel -> {
             // Past the handlers, because TLS would wait until it has sent its goodbye.
-            ChannelFuture unused = channel.pipeline().firstContext().close();
+            var _ = channel.pipeline().firstContext().close();
         });
     }
 
@@ -78,7 +78,7 @@ public final class IdleConnections {
 
         @Override
         public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-            ChannelFuture unused = context.write(
+            ChannelFuture _ = context.write(
                     message,
                     endsReply.test(message)
                             ? promise.unvoid().addListener(sent -> set(context.channel(), true))

@@ -42,7 +42,7 @@ public final class NameCache {
      */
     public static List<String> options(List<String> chosen, Path home) {
         if (chosen.stream().noneMatch(RUNS_EARLY)) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<String> options =
                 new ArrayList<>(List.of("-D" + FOUND_OPTION + "=" + SECONDS, "-D" + MISSING_OPTION + "=" + SECONDS));

@@ -54,7 +54,7 @@ public final class ProcessEnd {
     /** Ignores interrupts, because an interrupt may be the reason for this stop. */
     private static void await(CompletableFuture<Void> done, long deadlineNanos) {
         Thread waiting = Thread.currentThread();
-        CompletableFuture<Void> unused = done.whenComplete((nothing, failed) -> LockSupport.unpark(waiting));
+        CompletableFuture<Void> _ = done.whenComplete((nothing, failed) -> LockSupport.unpark(waiting));
         while (!done.isDone() && deadlineNanos - System.nanoTime() > 0) {
             Thread.interrupted();
             LockSupport.parkNanos(deadlineNanos - System.nanoTime());

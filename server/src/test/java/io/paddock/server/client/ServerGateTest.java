@@ -648,7 +648,7 @@ class ServerGateTest {
         leadership.ready(1);
         long session = server.makeSession();
         EmbeddedChannel channel = new EmbeddedChannel(false, false, new ClientConnection(gate)) {
-            /** Each write would end the round. */
+            /* Each write would end the round. */
             @Override
             public void runPendingTasks() {}
         };

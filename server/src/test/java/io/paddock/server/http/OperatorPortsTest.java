@@ -42,7 +42,7 @@ class OperatorPortsTest {
                 .parseMore("")
                 .config();
         MBeanServer registry = ManagementFactory.getPlatformMBeanServer();
-        NotificationListener brokenAgent = (notification, unused) -> {
+        NotificationListener brokenAgent = (notification, _) -> {
             throw new NoClassDefFoundError("expected by a test");
         };
         registry.addNotificationListener(MBeanServerDelegate.DELEGATE_NAME, brokenAgent, null, null);

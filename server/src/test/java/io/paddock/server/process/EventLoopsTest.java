@@ -30,7 +30,7 @@ class EventLoopsTest {
         }
         EventLoop left = open.get(4).eventLoop();
         for (Channel channel : List.copyOf(open)) {
-            if (channel.eventLoop() == left) {
+            if (channel.eventLoop().equals(left)) {
                 end(channel);
                 open.remove(channel);
             }
@@ -38,8 +38,8 @@ class EventLoopsTest {
 
         List<Channel> later = List.of(register(), register(), register());
 
-        assertThat(open).hasSize(6).noneMatch(channel -> channel.eventLoop() == left);
-        assertThat(later).allMatch(channel -> channel.eventLoop() == left);
+        assertThat(open).hasSize(6).noneMatch(channel -> channel.eventLoop().equals(left));
+        assertThat(later).allMatch(channel -> channel.eventLoop().equals(left));
     }
 
     @Test
@@ -56,7 +56,7 @@ class EventLoopsTest {
         SynchronousQueue<Boolean> turns = new SynchronousQueue<>();
         try (EventLoops one = EventLoops.start(1)) {
             for (int task = 0; task < 2 * CHECKS; task++) {
-                Future<?> unused = one.first().submit(turns::take);
+                Future<?> _ = one.first().submit(turns::take);
             }
             Future<?> last = one.first().submit(() -> {
                 turns.take();

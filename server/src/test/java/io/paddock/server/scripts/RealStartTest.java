@@ -24,11 +24,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 @EnabledOnOs(OS.LINUX)
 @Tag("long")
 class RealStartTest {
+    @SuppressWarnings("InlineFormatString") // Too long for a method.
     private static final String JAVA = """
             #!/bin/sh
             for word; do case $word in io.paddock.*) echo "${word##*.}" >>started ;; esac; done
             exec '%s/bin/java' "$@"
             """;
+
     private static final String SERVER = "QuorumPeerMain";
     private static final String LAUNCHER = "LaunchMain";
     private static final String DAEMON = "\"$bin/start-server.sh\" --daemon zoo.cfg";

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EnabledOnOs(OS.LINUX)
 @Tag("long")
 class TrainingTest {
+    @SuppressWarnings("InlineFormatString") // Too long for a method.
     private static final String JAVA = """
             #!/bin/sh
             case $* in
@@ -30,6 +31,7 @@ class TrainingTest {
               *) exec '%s/bin/java' "$@" ;;
             esac
             """;
+
     private static final String SUCCEEDS =
             "for word; do case $word in -XX:ArchiveClassesAtExit=*) echo classes >\"${word#*=}\" ;; esac; done";
     private static final String HANGS = "exec sleep 300";

@@ -29,7 +29,7 @@ final class HardQuotas {
     static Map<String, HardQuota> read(ZooKeeper zooKeeper, Set<String> wanted)
             throws KeeperException, InterruptedException {
         if (!(zooKeeper instanceof SizeCheckingClient client)) {
-            return Map.of();
+            return new HashMap<>();
         }
         String chroot = client.serverPath("/").equals("/") ? "" : client.serverPath("/");
         Map<String, HardQuota> quotas = new HashMap<>();

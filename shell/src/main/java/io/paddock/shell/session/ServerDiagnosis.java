@@ -137,7 +137,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         try {
             encrypted.getOutputStream().write("ruok\n".getBytes(StandardCharsets.US_ASCII));
             encrypted.getOutputStream().flush();
-            int unused = encrypted.getInputStream().read();
+            var _ = encrypted.getInputStream().read();
         } catch (SocketTimeoutException silent) {
             return new ServerDiagnosis("accepts connections but is not serving yet", Encryption.TLS, false);
         } catch (IOException refused) {

@@ -42,7 +42,7 @@ record Write(Kind kind, String path) {
             if (op.toRequestRecord() instanceof CheckVersionRequest check) {
                 int version = check.getVersion();
                 if (version >= 0 && checked.computeIfAbsent(op.getPath(), path -> version) != version) {
-                    return List.of();
+                    return new ArrayList<>();
                 }
             } else if (op.getKind() != Op.OpKind.READ) {
                 // A write between two checks may explain their difference.

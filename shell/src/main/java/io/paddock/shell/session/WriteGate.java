@@ -201,7 +201,7 @@ public final class WriteGate {
 
         List<String> lines() {
             if (!explanation.isEmpty()) {
-                return List.of(explanation);
+                return new ArrayList<>(List.of(explanation));
             }
             List<String> lines = new ArrayList<>();
             trees.forEach((servers, summary) -> {

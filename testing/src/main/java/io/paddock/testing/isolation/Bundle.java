@@ -67,7 +67,7 @@ final class Bundle {
             }
             return found;
         } catch (URISyntaxException | IllegalArgumentException | ZipException onlyForTheJdk) {
-            return Map.of();
+            return new HashMap<>();
         }
     }
 
@@ -94,6 +94,7 @@ final class Bundle {
     }
 
     /** Like {@link #find}, with URLs from which the files can be read. */
+    @SuppressWarnings("deprecation") // URL.of needs a URI, and not every name of a file is valid in one.
     List<URL> urls(String name) {
         List<URL> urls = new ArrayList<>();
         for (MappedJar.Entry entry : find(name)) {

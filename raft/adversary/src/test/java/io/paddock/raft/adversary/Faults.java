@@ -405,13 +405,13 @@ final class Faults {
     /** Called when the leader of a new term sends its first request. */
     void termBegins(int leader) {
         Consumer<Server> action = atNextTerm;
-        atNextTerm = unused -> {};
+        atNextTerm = _ -> {};
         action.accept(servers.get(leader - 1));
     }
 
     private void fetches(Server leader) {
         Consumer<Server> action = atNextFetch;
-        atNextFetch = unused -> {};
+        atNextFetch = _ -> {};
         action.accept(leader);
     }
 

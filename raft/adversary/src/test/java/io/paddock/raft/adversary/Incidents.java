@@ -102,7 +102,7 @@ final class Incidents {
         if (hasTransfer) {
             leader.note("-- transfers the leadership to " + sick);
             world.simulation().begin(leader.process(), "operator", () -> {
-                var unused = leader.raft().transferLeadership(sick.id());
+                var _ = leader.raft().transferLeadership(sick.id());
             });
         }
         write(

@@ -84,7 +84,7 @@ final class PeerCalls implements PeerNetwork {
 
     @Override
     public void invite(int peer, PeerAnswer invitation) {
-        CompletionStage<Boolean> unused = call(peer, (receiver, reply) -> {
+        CompletionStage<Boolean> _ = call(peer, (receiver, reply) -> {
             receiver.admission.invited(sent(invitation));
             reply.accept(Optional.of(true));
         });
@@ -100,7 +100,7 @@ final class PeerCalls implements PeerNetwork {
                 peer,
                 (receiver, reply) ->
                         reply.accept(Optional.of(receiver.admission.state().record())));
-        CompletionStage<Void> unused = status.thenAccept(record -> {
+        CompletionStage<Void> _ = status.thenAccept(record -> {
             long mark = record.counters().marks().getOrDefault(server.id(), 0L);
             if (admission.accepts(record.clusterId())
                     && mark > admission.state().record().counters().seenOf(peer)) {

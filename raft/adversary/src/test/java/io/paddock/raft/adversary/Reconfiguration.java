@@ -24,7 +24,7 @@ record Reconfiguration(Server leader, List<Server> all, Random random) implement
                 Electorates electorates = leader.ledger().electorates();
                 int proposal = electorates.proposed(wanted);
                 leader.note("-- changes the members to " + ids(wanted));
-                CompletionStage<MembersOutcome> unused = leader.raft()
+                CompletionStage<MembersOutcome> _ = leader.raft()
                         .setMembers(settled.get(), wanted)
                         .whenComplete((outcome, failure) -> {
                             leader.note("the change of members: " + outcome);

@@ -171,7 +171,7 @@ final class ServerStart implements Admission.Host, Admission.Replica {
         if (isServing() && readsSinceNanos.size() < IN_FLIGHT_MAX) {
             Runnable check = ledger.reads(server, state);
             readsSinceNanos.add(world.simulation().now());
-            CompletableFuture<Void> unused = raft.readBarrier().thenRun(() -> {
+            CompletableFuture<Void> _ = raft.readBarrier().thenRun(() -> {
                 readsSinceNanos.remove();
                 check.run();
             });

@@ -136,7 +136,7 @@ final class SimulatedFileChannel extends FileChannel {
 
     @Override
     public MappedByteBuffer map(MapMode mode, long at, long length) throws IOException {
-        if (mode != MapMode.READ_ONLY) {
+        if (!mode.equals(MapMode.READ_ONLY)) {
             throw new UnsupportedOperationException("a map for writing");
         }
         ByteBuffer bytes = ByteBuffer.allocate((int) length);

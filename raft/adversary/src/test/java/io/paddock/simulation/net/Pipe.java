@@ -73,6 +73,7 @@ final class Pipe {
         simulation.after(lastArrival - now, () -> arrive(message));
     }
 
+    @SuppressWarnings("ReferenceEquality") // END is a marker, which equals any empty message.
     private void arrive(byte[] message) {
         if (link.holds(isRequest)) {
             link.held.add(() -> arrive(message));

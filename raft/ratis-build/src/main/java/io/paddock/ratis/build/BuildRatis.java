@@ -3,6 +3,7 @@ package io.paddock.ratis.build;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,9 @@ public final class BuildRatis {
         if (type == null) {
             throw new IOException("Ratis has no " + neighbour);
         }
-        try (InputStream in = new URL(type.toString().replace(neighbour, file.name())).openStream()) {
+        try (InputStream in = URI.create(type.toString().replace(neighbour, file.name()))
+                .toURL()
+                .openStream()) {
             return in.readAllBytes();
         }
     }

@@ -2,6 +2,7 @@ package io.paddock.ratis.build;
 
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.Remapper;
 
 /** Moves names from Ratis' package to ours: of classes, and of classes that are loaded by name. */
@@ -17,6 +18,7 @@ final class RelocatedNames extends Remapper {
 
     /** Tells {@code seen} each class of Ratis that it comes across, by its old name. */
     RelocatedNames(Consumer<String> seen) {
+        super(Opcodes.ASM9);
         this.seen = seen;
     }
 

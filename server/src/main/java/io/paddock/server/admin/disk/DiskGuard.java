@@ -216,7 +216,7 @@ public final class DiskGuard implements AutoCloseable {
         stop.countDown();
         threads.shutdown();
         try {
-            boolean unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+            var _ = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

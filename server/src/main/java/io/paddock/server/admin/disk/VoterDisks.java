@@ -62,7 +62,7 @@ final class VoterDisks {
             }
             Voter voter = voters.computeIfAbsent(id, unknown -> new Voter());
             if (hasLeader.getAsBoolean()) {
-                CompletionStage<?> unused = statuses.recent(id, voter.ageMax(isAnyFull ? FULL_AGE : usualAge, logBytes))
+                CompletionStage<?> _ = statuses.recent(id, voter.ageMax(isAnyFull ? FULL_AGE : usualAge, logBytes))
                         .whenComplete((status, failure) -> voter.take(status));
             } else {
                 // This server takes no writes, and its TLS handshakes would delay those that find a leader.

@@ -27,7 +27,7 @@ final class AccessRulesCheck {
         List<Integer> without =
                 byRules.containsKey(OptionalLong.empty()) ? byRules.remove(OptionalLong.empty()) : List.of();
         if (byRules.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         boolean isEnforced = servers.stream()
                 .anyMatch(

@@ -30,7 +30,7 @@ public record PurgeRequest(Supplier<ClusterMetadata> metadata, Predicate<byte[]>
         // A count would repeat after a recovery from an older copy, and servers would take the purge for completed.
         long number = Math.max(before.lastPurge() + 1, System.currentTimeMillis());
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            boolean unused = proposer.test(ControlCodec.encode(new ControlRecord.Purge(number)));
+            var _ = proposer.test(ControlCodec.encode(new ControlRecord.Purge(number)));
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
             if (metadata.get().lastPurge() >= number) {
                 return ErrorCode.OK;

@@ -284,7 +284,7 @@ public final class PastReadings implements AutoCloseable {
         thread.shutdown();
         open.values().forEach(this::release);
         try {
-            boolean unused = thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+            var _ = thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -83,7 +83,7 @@ public final class ServerFigures {
     /** Collects the statistics again, unless they are new. Does not wait. */
     public void refresh() {
         if (System.nanoTime() - collectedNanos >= FRESH_NANOS) {
-            CompletableFuture<Void> unused = collectSoon();
+            var _ = collectSoon();
         }
     }
 

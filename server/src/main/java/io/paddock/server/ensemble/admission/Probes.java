@@ -110,7 +110,7 @@ final class Probes {
     private <T> void call(int id, Peer peer, CompletionStage<T> call, Function<T, ProbeReply> reader) {
         peer.isBusy = true;
         peer.calledMs = clockMs.getAsLong();
-        CompletionStage<T> unused = call.whenComplete((result, failure) -> {
+        CompletionStage<T> _ = call.whenComplete((result, failure) -> {
             if (failure != null) {
                 LOG.debug("server {} does not answer: {}", id, failure.toString());
             }

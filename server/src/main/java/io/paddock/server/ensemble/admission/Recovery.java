@@ -179,7 +179,7 @@ record Recovery(ServerRecord record, LocalFacts facts, Survey survey) {
     private int bestOf(Set<Integer> servers) {
         return Collections.max(
                 servers,
-                Comparator.comparing(survey::report, ServerReport.BY_COPY).thenComparing(id -> -id));
+                Comparator.comparing(survey::report, ServerReport.BY_COPY).thenComparingInt(id -> -id));
     }
 
     private Set<Integer> absentVoters() {

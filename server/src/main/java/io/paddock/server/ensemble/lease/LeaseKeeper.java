@@ -163,7 +163,7 @@ public final class LeaseKeeper implements ClientLease {
         if (beganMs <= sentMs || !raft.isRunning()) {
             return;
         }
-        long unused = resumedMs(beganMs);
+        var _ = resumedMs(beganMs);
         noteApplied();
         if (!host.announceTick() && awaitsAnnouncement()) {
             return;

@@ -92,7 +92,7 @@ public final class ServerTicks {
     public void look(Set<Integer> ids, OptionalInt leader) {
         for (Map.Entry<Integer, Integer> due : due(ids, leader).entrySet()) {
             int server = due.getKey();
-            var unused = peers.call(server, new ExchangeTicks(ofMembers())).whenComplete((reply, failure) -> {
+            var _ = peers.call(server, new ExchangeTicks(ofMembers())).whenComplete((reply, failure) -> {
                 if (failure == null) {
                     answered(server, due.getValue(), reply.orElse(List.of()));
                 } else {

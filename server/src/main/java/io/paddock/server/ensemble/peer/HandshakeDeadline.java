@@ -52,7 +52,7 @@ final class HandshakeDeadline extends ChannelInboundHandlerAdapter {
         if (quietMs >= silenceMs || totalMs >= TOTAL_MS_MAX) {
             context.fireExceptionCaught(new SslHandshakeTimeoutException("the TLS handshake makes no progress"));
             // Past the TLS handler, which would wait until it has sent its goodbye.
-            Future<?> unused = context.close();
+            var _ = context.close();
         }
     }
 }

@@ -180,7 +180,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                 bytes,
                 host.handler().batchBytesMax());
         state = State.CLOSING;
-        Future<?> unused = context.executor()
+        Future<?> _ = context.executor()
                 .schedule(() -> Connections.close(context.channel()), REFUSED_PAUSE_MS, TimeUnit.MILLISECONDS);
     }
 

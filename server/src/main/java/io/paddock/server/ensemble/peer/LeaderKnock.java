@@ -57,7 +57,7 @@ final class LeaderKnock {
         }
         knocker.knock(leader.getAsInt(), isOpen -> {
             if (!isOpen) {
-                Future<?> unused = loop.schedule(() -> knock(current), PAUSE_MS, TimeUnit.MILLISECONDS);
+                Future<?> _ = loop.schedule(() -> knock(current), PAUSE_MS, TimeUnit.MILLISECONDS);
             } else if (current == period) {
                 isWaiting = false;
             }

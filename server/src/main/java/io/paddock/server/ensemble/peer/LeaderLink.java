@@ -179,7 +179,7 @@ final class LeaderLink {
             answered();
             ScheduledFuture<?> pings = loop.scheduleWithFixedDelay(
                     () -> Connections.send(channel, new PeerMessage.Ping()), pulseMs, pulseMs, TimeUnit.MILLISECONDS);
-            Future<?> unused = channel.closeFuture().addListener(closed -> pings.cancel(false));
+            Future<?> _ = channel.closeFuture().addListener(closed -> pings.cancel(false));
             handler.onChannelUp(leader);
         }
 

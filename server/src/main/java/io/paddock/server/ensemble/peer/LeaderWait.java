@@ -87,7 +87,7 @@ final class LeaderWait {
 
     private void askAfter(long delayMs) {
         int current = period;
-        ScheduledFuture<?> unused = loop.schedule(() -> ask(current), delayMs, TimeUnit.MILLISECONDS);
+        ScheduledFuture<?> _ = loop.schedule(() -> ask(current), delayMs, TimeUnit.MILLISECONDS);
     }
 
     private void ask(int current) {
@@ -100,7 +100,7 @@ final class LeaderWait {
                 .orTimeout(ANSWER_MS, TimeUnit.MILLISECONDS)
                 .handle((found, failure) ->
                         failure == null ? standing(server, found) : silence(server, address, failure))));
-        CompletableFuture<?> unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+        CompletableFuture<?> _ = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
                 .thenRun(() -> loop.execute(() -> report(
                         current, answers.stream().map(CompletableFuture::join).toList())));
     }
@@ -141,7 +141,7 @@ final class LeaderWait {
             return "cannot resolve the host name";
         }
         if (failure instanceof TimeoutException) {
-            return "no answer within " + TimeUnit.MILLISECONDS.toSeconds(ANSWER_MS) + " s";
+            return "no answer within " + ANSWER_MS / 1000 + " s";
         }
         String text = String.valueOf(failure.getMessage());
         // In Netty's message, the system call comes before the reason, and the address after it.

@@ -145,7 +145,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     private CompletableFuture<Bytes> requestStatus(int server) {
         CompletableFuture<Bytes> status = onStatusLink(server, statusLinks::request);
         // Not part of the result, so that a failure here does not reach the caller.
-        CompletableFuture<?> unused = status.whenComplete((bytes, failure) -> book.asked(server, failure == null))
+        CompletableFuture<?> _ = status.whenComplete((bytes, failure) -> book.asked(server, failure == null))
                 .thenAccept(bytes -> book.ownPort().compare(server, bytes));
         return status;
     }

@@ -199,7 +199,7 @@ final class PeerTransport {
     }
 
     private void connect(PeerAddress address, PeerFraming framing, ChannelHandler handler, Consumer<Throwable> failed) {
-        Future<?> unused = settings.hosts().find(address.host()).whenComplete((found, unknown) -> {
+        Future<?> _ = settings.hosts().find(address.host()).whenComplete((found, unknown) -> {
             if (unknown == null) {
                 logInAndConnect(new InetSocketAddress(found, address.port()), address, framing, handler, failed);
             } else {
@@ -213,7 +213,7 @@ final class PeerTransport {
      * Reports the outcome on the event loop.
      */
     void knock(PeerAddress address, Consumer<Boolean> outcome) {
-        Future<?> unused = settings.hosts()
+        Future<?> _ = settings.hosts()
                 .find(address.host())
                 .whenComplete((found, unknown) -> onLoop(() -> {
                     if (unknown != null) {

@@ -64,7 +64,7 @@ final class SaslHandler extends ByteToMessageDecoder {
     }
 
     private void limitTime(ChannelHandlerContext context) {
-        ScheduledFuture<?> unused = context.executor()
+        ScheduledFuture<?> _ = context.executor()
                 .schedule(
                         () -> fail(
                                 context,

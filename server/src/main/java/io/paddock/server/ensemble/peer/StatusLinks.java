@@ -114,7 +114,7 @@ final class StatusLinks {
 
         private void askAgainLater(Request request) {
             Future<?> timer = loop.schedule(() -> askAgain(request), ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
-            Future<?> unused = request.answer().whenComplete((status, failure) -> timer.cancel(false));
+            Future<?> _ = request.answer().whenComplete((status, failure) -> timer.cancel(false));
         }
 
         /** A probe has no time-out, and the peer's machine may be gone. If it is only slow, its answer here still counts. */
@@ -143,7 +143,7 @@ final class StatusLinks {
         private void closeLater(Channel open, int periodsLeft) {
             if (wasUsed && periodsLeft > 0 && open.isActive()) {
                 wasUsed = false;
-                Future<?> unused =
+                Future<?> _ =
                         loop.schedule(() -> closeLater(open, periodsLeft - 1), UNUSED_SECONDS_MAX, TimeUnit.SECONDS);
             } else {
                 Connections.close(open);

@@ -166,7 +166,7 @@ public final class ReconfigCoordinator {
      */
     private Set<Integer> goneVoters(List<RaftMember> now, List<RaftMember> wanted) {
         if (RaftMember.voters(wanted).containsAll(RaftMember.voters(now)) && !MembersPath.hasGroups(now, wanted)) {
-            return Set.of();
+            return new HashSet<>();
         }
         List<RaftMember> voters = now.stream()
                 .filter(member -> member.id() != self && !member.observer())

@@ -13,7 +13,6 @@ import io.paddock.store.StoreException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -157,8 +156,7 @@ public final class StoreRepair implements AutoCloseable {
     private void transferLeadership(OtherServers others) {
         if (raft.isLeaderReady() && others.successor().isPresent()) {
             // The transfer logs its outcome.
-            CompletionStage<Boolean> unused =
-                    raft.transferLeadership(others.successor().get());
+            var _ = raft.transferLeadership(others.successor().get());
         }
     }
 

@@ -86,7 +86,7 @@ public final class DivergenceDetector {
         }
         List<Integer> others =
                 servers.stream().map(RaftMember::id).filter(id -> id != self).toList();
-        CompletionStage<Void> unused = PeerStatuses.of(others, status)
+        CompletionStage<Void> _ = PeerStatuses.of(others, status)
                 .thenAcceptAsync(answers -> judge(servers, answers), task -> judging.runIn(executor, task))
                 .whenComplete((done, failure) -> {
                     if (failure != null) {

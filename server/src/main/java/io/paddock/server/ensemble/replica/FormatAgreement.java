@@ -151,7 +151,7 @@ public final class FormatAgreement {
         for (int member : members.stream().filter(id -> id != self).toList()) {
             CompletionStage<PeerStatus> status = statuses.recent(member, age);
             if (!status.equals(taken.put(member, status))) {
-                CompletionStage<?> unused = status.thenApply(PeerStatus::release)
+                CompletionStage<?> _ = status.thenApply(PeerStatus::release)
                         // A server that does not answer may come back as another release.
                         .exceptionally(failure -> Optional.empty())
                         .thenAccept(release -> releases.compute(member, (id, before) -> release.orElse(null)));

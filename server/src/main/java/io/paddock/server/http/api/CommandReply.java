@@ -43,7 +43,7 @@ final class CommandReply {
     /** Sends an error, or resets the connection if a file has begun. */
     void fail(Failure failure) {
         if (isStreaming) {
-            CompletableFuture<Void> unused = stream.thenAccept(HttpStream::fail);
+            CompletableFuture<Void> _ = stream.thenAccept(HttpStream::fail);
             return;
         }
         Map<String, Object> fields = new LinkedHashMap<>();

@@ -276,7 +276,7 @@ final class Exchange implements AutoCloseable {
 
     /** Fails if the server does not accept the caller. Works without a leader. */
     void checkLogin() throws Failure {
-        List<Identity> unused = identities();
+        var _ = identities();
     }
 
     /** Returns the password with which a caller that has used the operator secret stays logged in. */

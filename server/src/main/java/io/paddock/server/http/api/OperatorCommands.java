@@ -265,7 +265,7 @@ public final class OperatorCommands implements HttpService, AutoCloseable {
     public void close() {
         threads.shutdownNow();
         try {
-            boolean unused = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+            var _ = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

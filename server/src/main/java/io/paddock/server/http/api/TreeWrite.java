@@ -210,7 +210,7 @@ final class TreeWrite {
             replies =
                     exchange.callAll(changes.stream().<Call>map(Call.Write::new).toList());
         } catch (Failure lost) {
-            return List.of(lost.causing("not all have their ACLs"));
+            return new ArrayList<>(List.of(lost.causing("not all have their ACLs")));
         }
         List<Failure> failures = new ArrayList<>();
         for (int i = 0; i < replies.size(); i++) {

@@ -68,7 +68,7 @@ public final class HttpListener implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel accepted) {
                         if (!makesRoom(connections, service.limits().connectionsMax(), sockets)) {
-                            ChannelFuture unused = accepted.close();
+                            var _ = accepted.close();
                             return;
                         }
                         accepted.closeFuture().addListener(closed -> sockets.releaseOfHttp());

@@ -36,7 +36,7 @@ record MembershipComparison(ServerConfig config) {
                 .filter(member -> member.role() == Role.PARTICIPANT && member.id() != ensemble.serverId())
                 .toList();
         if (ensemble.isStandalone() || others.isEmpty()) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Finding> findings = new ArrayList<>();
         for (EnsembleMember voter : others) {

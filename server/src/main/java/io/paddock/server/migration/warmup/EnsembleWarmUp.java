@@ -50,7 +50,7 @@ public final class EnsembleWarmUp {
             CompletionService<Boolean> starts = new ExecutorCompletionService<>(threads);
             for (int id = 1; id <= servers; id++) {
                 ServerConfig config = configure(folder, id, members);
-                Future<?> unused = starts.submit(() -> serving.add(starter.serve(config)));
+                Future<?> _ = starts.submit(() -> serving.add(starter.serve(config)));
             }
             for (int started = 0; started < servers; started++) {
                 starts.take().get();

@@ -50,7 +50,7 @@ public final class ReadBarriers {
         read.waitFor(barrier);
         if (isFirst(barrier, client)) {
             // Only an event loop that has ended rejects the task, and its clients are gone.
-            CompletableFuture<Void> unused = barrier.thenRun(() -> wakeups.wakeNow(take(barrier)));
+            CompletableFuture<Void> _ = barrier.thenRun(() -> wakeups.wakeNow(take(barrier)));
         }
         return read;
     }

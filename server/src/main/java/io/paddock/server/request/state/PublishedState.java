@@ -161,7 +161,7 @@ public final class PublishedState {
 
     /** Removes a connection from {@link #attached}. Its last ping still counts. Thread-safe. */
     public void detach(ConnectedClient client) {
-        if (attached.get(client.sessionId()) == client) {
+        if (client.equals(attached.get(client.sessionId()))) {
             departed.add(client);
             attached.remove(client.sessionId(), client);
         }

@@ -145,49 +145,45 @@ public final class RequestReader {
      * request (ZooKeeper 3.9.5).
      */
     private static Command single(OpCode code, JuteReader in) throws IOException {
-        switch (code) {
+        return switch (code) {
             case CREATE_TTL -> {
                 CreateTTLRequest request = fill(new CreateTTLRequest(), in);
                 boolean hasTtl = request.getTtl() > 0 && request.getTtl() <= ZnodeOwner.TTL_MS_MAX;
                 boolean isLegal = hasTtl && request.getFlags() > FLAGS_CONTAINER && request.getFlags() <= FLAGS_MAX;
-                return createTtl(request, isLegal ? text(request.getPath()) : orNoPath(request.getPath()));
+                yield createTtl(request, isLegal ? text(request.getPath()) : orNoPath(request.getPath()));
             }
             case SET_DATA -> {
                 SetDataRequest request = fill(new SetDataRequest(), in);
-                return new Command.SetData(orNoPath(request.getPath()), bytes(request.getData()), request.getVersion());
+                yield new Command.SetData(orNoPath(request.getPath()), bytes(request.getData()), request.getVersion());
             }
             case SET_ACL -> {
                 SetACLRequest request = fill(new SetACLRequest(), in);
-                return new Command.SetAcl(orNoPath(request.getPath()), acl(request.getAcl()), request.getVersion());
+                yield new Command.SetAcl(orNoPath(request.getPath()), acl(request.getAcl()), request.getVersion());
             }
-            default -> {
-                return command(code, in);
-            }
-        }
+            default -> command(code, in);
+        };
     }
 
     private static Command command(OpCode code, JuteReader in) throws IOException {
-        switch (code) {
+        return switch (code) {
             case CREATE_TTL -> {
                 CreateTTLRequest request = fill(new CreateTTLRequest(), in);
-                return createTtl(request, text(request.getPath()));
+                yield createTtl(request, text(request.getPath()));
             }
             case DELETE -> {
                 DeleteRequest request = fill(new DeleteRequest(), in);
-                return new Command.Delete(text(request.getPath()), request.getVersion());
+                yield new Command.Delete(text(request.getPath()), request.getVersion());
             }
             case SET_DATA -> {
                 SetDataRequest request = fill(new SetDataRequest(), in);
-                return new Command.SetData(text(request.getPath()), bytes(request.getData()), request.getVersion());
+                yield new Command.SetData(text(request.getPath()), bytes(request.getData()), request.getVersion());
             }
             case CHECK -> {
                 CheckVersionRequest request = fill(new CheckVersionRequest(), in);
-                return new Command.Check(text(request.getPath()), request.getVersion());
+                yield new Command.Check(text(request.getPath()), request.getVersion());
             }
-            default -> {
-                return create(code, fill(new CreateRequest(), in));
-            }
-        }
+            default -> create(code, fill(new CreateRequest(), in));
+        };
     }
 
     private static Command createTtl(CreateTTLRequest request, String path) {
@@ -408,7 +404,7 @@ public final class RequestReader {
 
     private static List<AclEntry> acl(List<ACL> acl) {
         if (acl == null) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<AclEntry> entries = new ArrayList<>(acl.size());
         for (ACL entry : acl) {

@@ -49,14 +49,11 @@ record DigestLogin(String user, String password) implements PeerLogin {
 
     private void answer(Callback[] questions) throws UnsupportedCallbackException {
         for (Callback question : questions) {
-            if (question instanceof NameCallback name) {
-                name.setName(user);
-            } else if (question instanceof PasswordCallback secret) {
-                secret.setPassword(password.toCharArray());
-            } else if (question instanceof RealmCallback realm) {
-                realm.setText(realm.getDefaultText());
-            } else {
-                throw new UnsupportedCallbackException(question);
+            switch (question) {
+                case NameCallback name -> name.setName(user);
+                case PasswordCallback secret -> secret.setPassword(password.toCharArray());
+                case RealmCallback realm -> realm.setText(realm.getDefaultText());
+                default -> throw new UnsupportedCallbackException(question);
             }
         }
     }

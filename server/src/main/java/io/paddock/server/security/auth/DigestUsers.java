@@ -78,7 +78,8 @@ record DigestUsers(Map<String, String> passwords) implements SaslMechanism {
     /** Returns errors in the section, each with its remedy. */
     List<String> mistakes(AuthSettings settings) {
         if (passwords.isEmpty()) {
-            return List.of("names no users, so nobody can authenticate by SASL: add options user_NAME=\"PASSWORD\"");
+            return new ArrayList<>(
+                    List.of("names no users, so nobody can authenticate by SASL: add options user_NAME=\"PASSWORD\""));
         }
         List<String> mistakes = new ArrayList<>();
         for (String superUser : settings.superUsers()) {
@@ -122,17 +123,15 @@ record DigestUsers(Map<String, String> passwords) implements SaslMechanism {
         @Override
         public void handle(Callback[] questions) throws UnsupportedCallbackException {
             for (Callback question : questions) {
-                if (question instanceof NameCallback name) {
-                    takeName(name);
-                } else if (question instanceof PasswordCallback password) {
-                    givePassword(password);
-                } else if (question instanceof RealmCallback realm) {
-                    realm.setText(realm.getDefaultText());
-                } else if (question instanceof AuthorizeCallback authorize) {
-                    authorize.setAuthorized(true);
-                    authorize.setAuthorizedID(authorize.getAuthenticationID());
-                } else {
-                    throw new UnsupportedCallbackException(question);
+                switch (question) {
+                    case NameCallback name -> takeName(name);
+                    case PasswordCallback password -> givePassword(password);
+                    case RealmCallback realm -> realm.setText(realm.getDefaultText());
+                    case AuthorizeCallback authorize -> {
+                        authorize.setAuthorized(true);
+                        authorize.setAuthorizedID(authorize.getAuthenticationID());
+                    }
+                    default -> throw new UnsupportedCallbackException(question);
                 }
             }
         }

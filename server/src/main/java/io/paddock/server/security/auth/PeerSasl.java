@@ -152,7 +152,7 @@ public final class PeerSasl implements PeerAuthentication {
         while (root.getCause() != null) {
             root = root.getCause();
         }
-        return root == failure ? failure.getMessage() : failure.getMessage() + ": " + root.getMessage();
+        return root.equals(failure) ? failure.getMessage() : failure.getMessage() + ": " + root.getMessage();
     }
 
     /** The other server tries again many times a second. Its messages may contain names that anybody can choose. */

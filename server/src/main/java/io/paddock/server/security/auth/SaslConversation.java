@@ -50,7 +50,7 @@ public final class SaslConversation {
     /** Returns the identities that the client has proven, which are none before the end. */
     public List<Identity> identities() {
         if (!server.isComplete()) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Identity> proven = new ArrayList<>();
         proven.add(new Identity(AclScheme.SASL, server.getAuthorizationID()));

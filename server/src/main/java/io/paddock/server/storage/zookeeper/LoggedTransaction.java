@@ -100,7 +100,7 @@ public record LoggedTransaction(Bytes bytes) {
         for (int left = body.remaining() < Integer.BYTES ? 0 : body.getInt(); left > 0; left--) {
             int length = body.remaining() < Integer.BYTES ? 0 : body.getInt();
             if (length < 1 || length > body.remaining() || body.get(body.position()) != '/') {
-                return List.of();
+                return new ArrayList<>();
             }
             paths.add(new String(bytes.array(), body.position(), length, StandardCharsets.UTF_8));
             body.position(body.position() + length);

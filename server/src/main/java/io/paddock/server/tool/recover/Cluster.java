@@ -24,7 +24,7 @@ record Cluster(Inventory inventory, ServerCopy source) {
             .thenComparing(copy -> !copy.isFenced())
             .thenComparing(copy -> copy.report().membership().hasVoter(copy.id()))
             .thenComparing(ServerCopy::isRunning)
-            .thenComparing(copy -> -copy.id());
+            .thenComparingInt(copy -> -copy.id());
 
     private Stream<ServerCopy> copies() {
         return inventory.copies().stream().filter(copy -> !copy.isForeignTo(source));

@@ -70,7 +70,7 @@ record Proposal(List<String> lines, List<Step> steps) {
                 Comparator.comparingLong((ServerCopy copy) ->
                                 hasSizes ? copy.tree().orElseThrow().znodes() : 0)
                         .thenComparingLong(copy -> copy.report().last().index())
-                        .thenComparing(copy -> -copy.id()));
+                        .thenComparingInt(copy -> -copy.id()));
     }
 
     private static Proposal restart(Cluster cluster, List<String> lines) {

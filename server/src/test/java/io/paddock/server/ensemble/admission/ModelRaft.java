@@ -62,7 +62,7 @@ record ModelRaft(ModelWorld world) {
                 || candidate.leads
                 || !guard(candidate).mayCampaign()
                 || !candidate.membership().hasVoter(candidate.id)) {
-            return List.of();
+            return new ArrayList<>();
         }
         LogPosition last = candidate.log.last();
         Set<Integer> willing = world.where(voter -> voter.id == candidate.id

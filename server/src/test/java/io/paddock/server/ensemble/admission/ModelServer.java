@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 
 /** One server of the model: its disk, its memory, and the truth about it. Fields change only inside {@link #edited}. */
 final class ModelServer {
-    /** Each server has its own clock, which counts its starts. So the order of unrelated starts makes no new state. */
     /** Each start skips the same terms in a rollback, so that the search finds its states again. */
     static final long START_MS = 1_000 * Recovery.EXTRA_TERMS;
 

@@ -254,7 +254,7 @@ class RequestSlipsTest {
 
     private static List<Slip> bodySlips(ApiOperation operation, Request valid) {
         if (operation.body().equals(ApiOperation.Body.NONE)) {
-            return List.of(new Slip("body", valid.body("dryRun=true")));
+            return new ArrayList<>(List.of(new Slip("body", valid.body("dryRun=true"))));
         }
         List<Slip> slips = new ArrayList<>();
         slips.add(new Slip("Content-Type", valid.header("Content-Type: multipart/form-data; boundary=x")));

@@ -133,7 +133,7 @@ class ReadBarriersTest {
     @Test
     void aLaterWriteAnswersASyncThatHasNoReadIndexYet() {
         Client client = server.client();
-        CompletableFuture<Void> unused = server.nextReadIndex();
+        var _ = server.nextReadIndex();
         client.send(new Call.Sync(Bytes.EMPTY), OneServer.create("/a"));
 
         server.applyAll();

@@ -57,7 +57,7 @@ final class CommandStop {
             if (hasWritten && !ended.await(WRITE_MS_MAX, TimeUnit.MILLISECONDS)) {
                 thread.interrupt();
                 // After the timeout, this thread reports in its place.
-                boolean unused = ended.await(END_MS_MAX, TimeUnit.MILLISECONDS);
+                var _ = ended.await(END_MS_MAX, TimeUnit.MILLISECONDS);
             }
             CommandRunner.report(host.output(), failure());
         } catch (InterruptedException e) {

@@ -85,10 +85,13 @@ public final class TopCommand implements ShellCommand {
             throw call.usage("-n must be from 1 to " + ROWS_MAX);
         }
         List<String> lines = read(call);
-        Row total = values(lines, "total").map(Row::parse).findFirst().orElseThrow();
-        List<Row> clients = heaviest(values(lines, "client"), measure, count);
-        List<Row> subtrees = heaviest(values(lines, "subtree"), measure, count);
-        List<String> silent = values(lines, "silent").toList();
+        Row total = OperatorRequest.values(lines, "total")
+                .map(Row::parse)
+                .findFirst()
+                .orElseThrow();
+        List<Row> clients = heaviest(OperatorRequest.values(lines, "client"), measure, count);
+        List<Row> subtrees = heaviest(OperatorRequest.values(lines, "subtree"), measure, count);
+        List<String> silent = OperatorRequest.values(lines, "silent").toList();
         SessionClients known = new SessionClients(lines);
         if (call.output().isJson()) {
             call.output().json(json(total, clients, subtrees, silent, known));
@@ -114,7 +117,7 @@ public final class TopCommand implements ShellCommand {
     private static List<Row> heaviest(Stream<String> values, int measure, int count) {
         return values.map(Row::parse)
                 .filter(row -> row.load().get(measure) > 0)
-                .sorted(Comparator.comparing(row -> -row.load().get(measure)))
+                .sorted(Comparator.comparingDouble(row -> -row.load().get(measure)))
                 .limit(count)
                 .toList();
     }

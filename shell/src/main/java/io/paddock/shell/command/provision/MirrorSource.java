@@ -162,13 +162,13 @@ final class MirrorSource {
     /** Continues the sweep if its pause is over. Returns the znodes whose stat has changed. */
     Set<String> sweepIfDue() throws KeeperException, InterruptedException {
         if (nanosUntilSweep() > 0) {
-            return Set.of();
+            return new HashSet<>();
         }
         sweepAtNanos = System.nanoTime() + SWEEP_PAUSE_NANOS;
         if (sweptPath.isEmpty()) {
             long zxid = ShellSession.zxid(from.zooKeeper(), from.path());
             if (zxid == sweptZxid) {
-                return Set.of();
+                return new HashSet<>();
             }
             sweptZxid = zxid;
         }

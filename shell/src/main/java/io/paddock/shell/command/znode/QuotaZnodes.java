@@ -134,7 +134,7 @@ final class QuotaZnodes {
                 }
             }
         } catch (KeeperException.NoNodeException noQuotaHere) {
-            return List.of();
+            return new ArrayList<>();
         }
         return found;
     }

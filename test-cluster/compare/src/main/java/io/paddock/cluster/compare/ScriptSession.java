@@ -97,7 +97,7 @@ final class ScriptSession {
     List<Observation> reattach(InetSocketAddress next, Step.Reattach step) throws IOException, InterruptedException {
         if (session.isEmpty()) {
             cut();
-            return List.of(observed("skipped"));
+            return new ArrayList<>(List.of(observed("skipped")));
         }
         Optional<RawClient> old = connection;
         boolean hasMoved = !server.equals(Optional.of(next));
@@ -201,7 +201,7 @@ final class ScriptSession {
     /** Sends the operations together and collects what arrives until each is answered or the connection ends. */
     List<Observation> ask(List<Operation> operations) throws InterruptedException {
         if (connection.isEmpty()) {
-            return List.of(observed("skipped"));
+            return new ArrayList<>(List.of(observed("skipped")));
         }
         SymbolValues names = names();
         List<Request> requests = new ArrayList<>();

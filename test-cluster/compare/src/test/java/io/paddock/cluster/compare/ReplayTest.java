@@ -69,7 +69,7 @@ final class ReplayTest {
         replay(server(ORIGIN).dataFolder()).expectFaithfulReplay().expect(0, "snapshot.0 and");
         try (Stream<Path> files = Files.list(server(ORIGIN).dataFolder().resolve("version-2"))) {
             Path second = files.filter(file -> file.toString().matches(".*/snapshot\\.[^0].*"))
-                    .min(Comparator.comparing((Path file) -> file.toString().length())
+                    .min(Comparator.comparingInt((Path file) -> file.toString().length())
                             .thenComparing(Path::toString))
                     .orElseThrow();
             replay(second).expect(0, "same: 1");

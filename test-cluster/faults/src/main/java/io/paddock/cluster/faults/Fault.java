@@ -52,7 +52,7 @@ record Fault(FaultKind kind, int afterMs, int lastingMs, int choice) {
         while (faults.size() < count) {
             Fault fault = draw(kinds.get(random.nextInt(kinds.size())), random);
             if (fault.kind.isExclusive()) {
-                return List.of(fault);
+                return new ArrayList<>(List.of(fault));
             }
             faults.add(fault);
         }

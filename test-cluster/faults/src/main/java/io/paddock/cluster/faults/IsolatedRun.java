@@ -25,7 +25,7 @@ final class IsolatedRun {
             throws IOException, InterruptedException {
         if (options.mayUpgrade() || options.stalls().oldServers() > 0) {
             // Maven cannot download anything in that process.
-            ReleasedBuild unused = ReleasedBuild.of(ReleasedBuild.PREVIOUS);
+            var _ = ReleasedBuild.of(ReleasedBuild.PREVIOUS);
         }
         Process process = new ProcessBuilder(command(arguments)).start();
         Thread atExit = new Thread(() -> stop(process), "isolated-run-at-exit");

@@ -114,7 +114,7 @@ final class PlantedBugs {
             List<Violation> found = new ArrayList<>(servers.problems());
             found.addAll(LoggedDamage.find(servers, options.faults()));
             found.add(new Violation("recovery", stuck.getMessage()));
-            return found;
+            return List.copyOf(found);
         }
     }
 }

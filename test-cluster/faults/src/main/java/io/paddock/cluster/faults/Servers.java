@@ -313,7 +313,7 @@ public final class Servers implements AutoCloseable {
         Collections.shuffle(order, new Random(choice));
         if (choice % 2 == 0) {
             leader().ifPresent(leader -> {
-                order.remove((Integer) leader.id());
+                order.remove(/* element */ (Integer) leader.id());
                 order.add(0, leader.id());
             });
         }
@@ -355,7 +355,7 @@ public final class Servers implements AutoCloseable {
             network.join(id);
         }
         long pid = ensemble.server(id).pid();
-        CompletableFuture<Void> unused = ensemble.server(id).onExit().thenRun(() -> refuseConnections(id, pid));
+        CompletableFuture<Void> _ = ensemble.server(id).onExit().thenRun(() -> refuseConnections(id, pid));
     }
 
     /** Returns the {@link System#nanoTime} of a server's last {@link #start(int, List) start}. */

@@ -110,7 +110,7 @@ public final class HistoryChecker {
         Map<String, List<Attempt>> byPath = new TreeMap<>();
         attempts.stream()
                 .filter(attempt -> attempt.kind() == kind)
-                .forEach(attempt -> byPath.computeIfAbsent(attempt.path(), unused -> new ArrayList<>())
+                .forEach(attempt -> byPath.computeIfAbsent(attempt.path(), _ -> new ArrayList<>())
                         .add(attempt));
         return byPath;
     }

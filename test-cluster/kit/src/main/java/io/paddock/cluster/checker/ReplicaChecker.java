@@ -50,11 +50,11 @@ public final class ReplicaChecker {
                 Map<String, String> answer = server.digests();
                 if (!answer.containsKey(INDEX)) {
                     // The server is starting.
-                    return List.of();
+                    return new ArrayList<>();
                 }
                 reported.add(byIndex(answer));
             } catch (IOException silent) {
-                return List.of();
+                return new ArrayList<>();
             }
         }
         return reported;

@@ -13,7 +13,7 @@ public final class AttemptHistory {
 
     /** Records that a client sends a request now. Returns the number of the attempt, which {@link #end} needs. */
     public synchronized int begin(int client, WriteKind kind, String path, String value, int expectedVersion) {
-        List<Attempt> own = attempts.computeIfAbsent(client, unused -> new ArrayList<>());
+        List<Attempt> own = attempts.computeIfAbsent(client, _ -> new ArrayList<>());
         own.add(new Attempt(
                 client, own.size(), kind, path, value, expectedVersion, System.nanoTime(), AttemptOutcome.UNKNOWN));
         return own.size() - 1;

@@ -256,13 +256,13 @@ final class WaysInTest {
                             PosixFilePermission.OTHERS_READ,
                             PosixFilePermission.GROUP_EXECUTE,
                             PosixFilePermission.OTHERS_EXECUTE))) {
-                return List.of();
+                return new ArrayList<>();
             }
         } catch (NoSuchFileException replacedBackup) {
-            return List.of();
+            return new ArrayList<>();
         }
         if (!Files.isDirectory(path)) {
-            return List.of(path);
+            return new ArrayList<>(List.of(path));
         }
         List<Path> found = new ArrayList<>();
         try (Stream<Path> children = Files.list(path)) {

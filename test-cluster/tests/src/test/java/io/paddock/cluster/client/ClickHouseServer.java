@@ -22,6 +22,7 @@ final class ClickHouseServer implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int OK = 200;
 
+    @SuppressWarnings("InlineFormatString") // Too long for a method.
     private static final String CONFIGURATION = """
             <yandex>
               <logger><level>warning</level><console>1</console></logger>

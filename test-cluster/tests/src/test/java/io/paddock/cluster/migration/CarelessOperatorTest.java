@@ -97,7 +97,8 @@ final class CarelessOperatorTest {
     private static List<Slip> draw(long seed) {
         String named = System.getProperty("paddock.migration.slips", "");
         if (!named.isEmpty()) {
-            return Stream.of(named.split(",")).map(Slip::valueOf).toList();
+            return new ArrayList<>(
+                    Stream.of(named.split(",")).map(Slip::valueOf).toList());
         }
         SplittableRandom random = new SplittableRandom(seed);
         List<Slip> slips = new ArrayList<>();

@@ -50,7 +50,7 @@ class TestSlowLog extends ScriptedServerBase {
 
         Future<?> conflicting = appendToLog(2, 3, 3);
         // Makes the worker sync both entries together.
-        Future<?> unused = appendToLog(2, 4, 4);
+        var _ = appendToLog(2, 4, 4);
         disk.holdNextFlush();
         disk.reached.get();
 
@@ -61,7 +61,7 @@ class TestSlowLog extends ScriptedServerBase {
     void aQueuedTruncationLowersTheFlushIndex() throws Exception {
         startWithBusyWorker();
 
-        Future<?> unused = appendToLog(2, 3, 4);
+        var _ = appendToLog(2, 3, 4);
 
         assertEquals(
                 2,
@@ -117,7 +117,7 @@ class TestSlowLog extends ScriptedServerBase {
         start("abc");
         appendToLog(1, 0, 7).get();
         disk.holdNextFlush();
-        Future<?> unused = appendToLog(1, 8, 8);
+        var _ = appendToLog(1, 8, 8);
         disk.reached.get();
     }
 

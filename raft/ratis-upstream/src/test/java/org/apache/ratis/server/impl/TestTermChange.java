@@ -13,7 +13,6 @@ import java.lang.management.ThreadInfo;
 import java.nio.file.Files;
 import java.util.Collections;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,7 +56,7 @@ class TestTermChange extends ScriptedServerBase {
             won = campaign();
             await(() -> isBlockedOn(won, candidate));
             laterVotes = peers.holdVotes();
-            Future<?> unused = candidate.changeToFollowerAndPersistMetadata(3, false, "a later term");
+            var _ = candidate.changeToFollowerAndPersistMetadata(3, false, "a later term");
             campaign();
         }
         won.join();
@@ -158,6 +157,7 @@ class TestTermChange extends ScriptedServerBase {
         assertTrue(hasLed.getAsBoolean(), "No leader is elected while votes take longer than the election timeout");
     }
 
+    @SuppressWarnings("deprecation") // Ratis builds with Java 8, which lacks threadId.
     private static boolean isBlockedOn(Thread thread, Object monitor) {
         ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
         LockInfo lock = info == null ? null : info.getLockInfo();

@@ -51,8 +51,7 @@ final class RoleChange {
             boolean isListenerAllowed,
             Object reason,
             AtomicBoolean isTermNew) {
-        CompletableFuture<Void> unused = server.changeToFollower$ratis(
-                        term, isForced, isListenerAllowed, reason, isTermNew)
+        CompletableFuture<Void> _ = server.changeToFollower$ratis(term, isForced, isListenerAllowed, reason, isTermNew)
                 .exceptionally(failure -> {
                     LOG.warn("{}: the previous role did not shut down cleanly", server.getMemberId(), failure);
                     return null;

@@ -79,7 +79,7 @@ final class ApplicationRun {
             throws InterruptedException, ExecutionException {
         for (int i = 0; i < application.workers(); i++) {
             int number = i;
-            Future<Void> unused = workers.submit(() -> work(clients, number));
+            Future<Void> _ = workers.submit(() -> work(clients, number));
         }
         runFor(workers, span.settling());
         CpuSpan cpu = CpuSpan.start(ground);

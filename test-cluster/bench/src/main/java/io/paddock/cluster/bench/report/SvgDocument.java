@@ -1,5 +1,6 @@
 package io.paddock.cluster.bench.report;
 
+import com.google.errorprone.annotations.FormatMethod;
 import java.util.Locale;
 
 /**
@@ -51,6 +52,7 @@ final class SvgDocument {
         add("<text class=\"%s\" x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>", type, x, y, anchor, escaped(text));
     }
 
+    @FormatMethod
     private void add(String format, Object... values) {
         body.append(String.format(Locale.ROOT, format, values)).append('\n');
     }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Does for etcd what a {@link ScheduledSession} does for ZooKeeper. The session is a connection and a lease, which it
@@ -71,7 +70,7 @@ final class EtcdSession implements Session {
         }
         long wanted = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         connection.call(
-                EtcdRequest.grant(wanted, TimeUnit.MILLISECONDS.toSeconds(ScheduledSession.TIMEOUT_MS)),
+                EtcdRequest.grant(wanted, ScheduledSession.TIMEOUT_MS / 1000),
                 reply -> {
                     if (newest.equals(Optional.of(connection))) {
                         lease = wanted;

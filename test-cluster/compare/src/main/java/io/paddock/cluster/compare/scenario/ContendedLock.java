@@ -34,7 +34,7 @@ final class ContendedLock {
         lock.holder.zookeeper().create(lock.path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
         // After a write of its own, the waiter's server has the holder's.
         waiter.zookeeper().create(lock.path + "-next", new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
-        byte[] unused = waiter.zookeeper()
+        byte[] _ = waiter.zookeeper()
                 .getData(
                         lock.path,
                         event -> {

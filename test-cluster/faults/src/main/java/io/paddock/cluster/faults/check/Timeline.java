@@ -23,7 +23,7 @@ public final class Timeline {
     }
 
     private void add(Seen seen) {
-        byPath.computeIfAbsent(seen.path(), unused -> new TreeMap<>()).putIfAbsent(seen.zxid(), seen);
+        byPath.computeIfAbsent(seen.path(), _ -> new TreeMap<>()).putIfAbsent(seen.zxid(), seen);
     }
 
     /** Returns the newest known state of a register at this zxid. */

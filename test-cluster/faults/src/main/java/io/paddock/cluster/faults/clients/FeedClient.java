@@ -156,7 +156,7 @@ public final class FeedClient implements AutoCloseable {
     /** Returns a description of each of these states that the current connection has yet to report. */
     public synchronized List<String> missing(List<Seen> states) {
         if (position.isEmpty()) {
-            return List.of("no server streams changes");
+            return new ArrayList<>(List.of("no server streams changes"));
         }
         // Set.copyOf takes quadratic time for the consecutive hashes of these events.
         Set<Event> reported = new HashSet<>(events);

@@ -85,7 +85,7 @@ final class PipeliningClient implements AutoCloseable {
                         path,
                         Registers.bytes(value),
                         -1,
-                        (code, asked, unused, stat) -> reply.complete(Optional.of(
+                        (code, asked, _, stat) -> reply.complete(Optional.of(
                                 isDone(code)
                                         ? operation(Kind.WRITE, called, Registers.seen(path, value, stat))
                                         : lostWrite(called, Seen.wanted(path, value)))),
@@ -97,7 +97,7 @@ final class PipeliningClient implements AutoCloseable {
     private CompletableFuture<Optional<RegisterOperation>> syncAndRead(String path) {
         AtomicBoolean isSynced = new AtomicBoolean();
         long called = System.nanoTime();
-        client.zookeeper().sync(path, (code, asked, unused) -> isSynced.set(isDone(code)), null);
+        client.zookeeper().sync(path, (code, asked, _) -> isSynced.set(isDone(code)), null);
         return read(path, isSynced)
                 .thenApply(reply -> reply.map(read -> new RegisterOperation(
                         id, read.kind(), -1, called, read.answeredNanos(), Fate.ACKNOWLEDGED, read.seen())));
@@ -110,7 +110,7 @@ final class PipeliningClient implements AutoCloseable {
                 .getData(
                         path,
                         false,
-                        (code, asked, unused, data, stat) -> reply.complete(
+                        (code, asked, _, data, stat) -> reply.complete(
                                 isDone(code)
                                         ? Optional.of(operation(
                                                 isSynced.get() ? Kind.SYNCED_READ : Kind.READ,

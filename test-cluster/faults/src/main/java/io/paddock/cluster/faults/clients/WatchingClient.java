@@ -92,7 +92,7 @@ public final class WatchingClient implements AutoCloseable {
                 .getData(
                         path,
                         event -> notified(path, event),
-                        (rc, asked, unused, data, stat) -> read(path, isAfterEvent, Code.get(rc), stat),
+                        (rc, asked, _, data, stat) -> read(path, isAfterEvent, Code.get(rc), stat),
                         null);
     }
 
@@ -101,8 +101,7 @@ public final class WatchingClient implements AutoCloseable {
             watched.remove(path);
             follow(path, true);
         } else if (checksReconnects && event.getState() == KeeperState.SyncConnected) {
-            oneShot.zookeeper()
-                    .exists(path, false, (rc, asked, unused, stat) -> compare(path, Code.get(rc), stat), null);
+            oneShot.zookeeper().exists(path, false, (rc, asked, _, stat) -> compare(path, Code.get(rc), stat), null);
         }
     }
 
@@ -119,19 +118,18 @@ public final class WatchingClient implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        if (code == Code.CONNECTIONLOSS) {
-            follow(path, isAfterEvent);
-        } else if (code == Code.OK) {
-            watched.add(path);
-            Integer before = versions.put(path, stat.getVersion());
-            if (isAfterEvent && before != null && before >= stat.getVersion()) {
-                problems.add("a watch fired without a change: " + path + " had version " + before + " and then "
-                        + stat.getVersion());
+        switch (code) {
+            case CONNECTIONLOSS -> follow(path, isAfterEvent);
+            case OK -> {
+                watched.add(path);
+                Integer before = versions.put(path, stat.getVersion());
+                if (isAfterEvent && before != null && before >= stat.getVersion()) {
+                    problems.add("a watch fired without a change: " + path + " had version " + before + " and then "
+                            + stat.getVersion());
+                }
             }
-        } else if (code == Code.SESSIONEXPIRED) {
-            hasExpired = true;
-        } else {
-            problems.add("a client that watches got an unexpected error: " + code);
+            case SESSIONEXPIRED -> hasExpired = true;
+            default -> problems.add("a client that watches got an unexpected error: " + code);
         }
     }
 

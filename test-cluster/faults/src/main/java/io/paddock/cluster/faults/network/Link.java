@@ -152,7 +152,7 @@ final class Link {
             try {
                 Socket near = opened.accept();
                 sockets.add(near);
-                Thread unused = start(() -> connect(near));
+                Thread _ = start(() -> connect(near));
             } catch (IOException closed) {
                 sockets.removeIf(Socket::isClosed);
             }
@@ -167,7 +167,7 @@ final class Link {
             back.awaitPassage();
             Socket far = connectToTarget();
             sockets.add(far);
-            Thread unused = start(() -> pump(far, near, back));
+            Thread _ = start(() -> pump(far, near, back));
             pump(near, far, there);
         } catch (IOException serverIsDown) {
             close(near);

@@ -28,7 +28,7 @@ final class FlushedAppend {
         writer.addIOTask(new LowerMark(writer, index - 1));
         SegmentedRaftLog.Task cut = writer.truncate$ratis(segments, index);
         writer.pendingCuts.add(cut, index);
-        CompletableFuture<Void> unused =
+        CompletableFuture<Void> _ =
                 cut.getFuture().thenRun(() -> writer.writeTasks.updateIndex(writer.getFlushIndex()));
         return cut;
     }

@@ -19,8 +19,7 @@ final class LogShutdown {
         log.cacheEviction.close();
         try {
             // The owner of the state finds out whether they are on disk.
-            boolean unused =
-                    Backlog.awaitFlushed(log, log.getLastCommittedIndex(), FLUSH_TIME_MAX.toLong(TimeUnit.NANOSECONDS));
+            var _ = Backlog.awaitFlushed(log, log.getLastCommittedIndex(), FLUSH_TIME_MAX.toLong(TimeUnit.NANOSECONDS));
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
