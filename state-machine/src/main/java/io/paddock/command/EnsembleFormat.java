@@ -17,7 +17,7 @@ public final class EnsembleFormat {
     public static final int OLDEST_WRITTEN = 8;
 
     /** The newest format that this release reads and writes. */
-    public static final int CURRENT = 8;
+    public static final int CURRENT = 9;
 
     private EnsembleFormat() {}
 }

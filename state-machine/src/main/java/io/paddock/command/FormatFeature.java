@@ -25,7 +25,8 @@ public enum FormatFeature {
     OPEN_OPERATORS(7, "a control record that no longer has an effect"),
     RAISED_SEQUENCES(7, "the log entry that raises a sequence number"),
     PURGE(7, "the control record that makes all servers purge deleted data"),
-    TIME_SETBACK(8, "an entry can set the time of the log back");
+    TIME_SETBACK(8, "an entry can set the time of the log back"),
+    CLOCK_JUMPS(9, "the log entry that records a jump of the clock");
 
     private final int since;
     private final String description;

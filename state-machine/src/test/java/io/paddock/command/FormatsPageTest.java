@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 class FormatsPageTest {
     private static final Path PAGE = Path.of("../docs/internals/formats.md");
     private static final String HEAD = "| format | since | feature |\n|---|---|---|\n";
-    private static final Map<Integer, String> RELEASES =
-            Map.of(1, "0.1.0", 2, "0.2.0", 3, "0.2.0", 4, "0.3.0", 5, "0.3.0", 6, "0.4.0", 7, "0.5.0", 8, "0.7.0");
+    private static final Map<Integer, String> RELEASES = Map.of(
+            1, "0.1.0", 2, "0.2.0", 3, "0.2.0", 4, "0.3.0", 5, "0.3.0", 6, "0.4.0", 7, "0.5.0", 8, "0.7.0", 9, "0.8.0");
 
     @Test
     void everyFormatHasAReleaseAndAFeature() {

@@ -125,12 +125,12 @@ final class LinearizableReadsTest {
     void aClientCanReadTheFeaturesOfTheServerButNoListingShowsThem() throws Exception {
         try (OfficialClient client = OfficialClient.connect(ensemble.server(1).connectString(), TIMEOUT_MS)) {
             soon().await(
-                            "the new ensemble writes format 8",
-                            () -> features(client).contains("\nformat=8\n"));
+                            "the new ensemble writes format 9",
+                            () -> features(client).contains("\nformat=9\n"));
             String text = features(client);
 
             assertThat(text)
-                    .contains("\nformat=8\nformat.supported=8\nlinearizable.reads=true\nlinearizable.sync=true\n")
+                    .contains("\nformat=9\nformat.supported=9\nlinearizable.reads=true\nlinearizable.sync=true\n")
                     .endsWith("\nserver.id=1\nttl=false\nznode.kinds=500\n")
                     .contains("\nproduct=paddock\nquotas.enforced=false\nrelease=");
             assertThat(client.zookeeper().exists(FEATURES, false).getDataLength())

@@ -65,6 +65,9 @@ final class RollingUpgradeTest {
                     assertOnlyAnAbandonedSessionExpires(ensemble);
                 }
             }
+            for (ServerProcess server : ensemble.servers()) {
+                assertThat(server.metrics()).containsEntry("zk_format", "8").containsEntry("zk_format_supported", "9");
+            }
             leader = ensemble.awaitLeader(FaultTrial.TIMEOUT).id();
             for (int step = 0; step < 3; step++) {
                 replace(ensemble.server((leader + step) % 3 + 1), previous, workload, old);

@@ -59,6 +59,7 @@ final class StoredDataTest {
             }
             assertThatNumbersAndQuotasContinue(ensemble.server(1));
             assertThatTheSessionOwnsItsEphemerals(ensemble.server(2), data.lines("session"));
+            assertThatTheUpgradeIsFinalizedOnRequest(ensemble);
             assertThatThePastReplaysOldEntries(ensemble.server(3));
             if (!release.equals("0.1.0")) {
                 Path backup = Files.write(directory.resolve("backup"), data.bytes("backup"));
@@ -157,6 +158,16 @@ final class StoredDataTest {
         }
         try (OfficialClient client = StoredData.connect(server.connectString())) {
             assertThat(client.zookeeper().exists("/saved/ephemeral", false)).isNull();
+        }
+    }
+
+    private static void assertThatTheUpgradeIsFinalizedOnRequest(LocalEnsemble ensemble) throws Exception {
+        shell(ensemble.server(1)).run("upgrade", "finalize");
+
+        ReplicaChecker.awaitEqual(
+                ensemble.servers().stream().map(ServerProcess::words).toList(), soon());
+        for (ServerProcess server : ensemble.servers()) {
+            assertThat(server.metrics()).containsEntry("zk_format", String.valueOf(EnsembleFormat.CURRENT));
         }
     }
 
