@@ -1,6 +1,7 @@
 package io.paddock.simulation.boot;
 
 import java.util.Map;
+import java.util.concurrent.Executor;
 
 /** Replaces {@link Thread}; each method replaces the one of the same name. */
 public final class Threads {
@@ -18,6 +19,11 @@ public final class Threads {
         } else {
             machine.start(thread);
         }
+    }
+
+    /** Returns the executor for the tasks of a future that names none. */
+    public static Executor threadPerTask() {
+        return task -> start(new Thread(task));
     }
 
     public static void sleep(long ms) throws InterruptedException {

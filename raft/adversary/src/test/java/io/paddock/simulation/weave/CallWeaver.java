@@ -10,6 +10,7 @@ import net.bytebuddy.jar.asm.Type;
 class CallWeaver extends MethodVisitor {
 
     private static final String THREAD = "java/lang/Thread";
+    private static final String THREADS = "io/paddock/simulation/boot/Threads";
 
     private final Substitutes substitutes;
 
@@ -23,6 +24,12 @@ class CallWeaver extends MethodVisitor {
         if (opcode == Opcodes.INVOKESPECIAL) {
             String made = name.equals("<init>") ? substitutes.constructedFor(owner) : owner;
             super.visitMethodInsn(opcode, made, name, descriptor, isInterface);
+            return;
+        }
+        // A thread pool starts its threads through this class, which no substitute can name.
+        if (owner.equals("jdk/internal/vm/SharedThreadContainer") && name.equals("start")) {
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, THREADS, name, descriptor, false);
+            super.visitInsn(Opcodes.POP);
             return;
         }
         Optional<Handle> substitute = substituteOf(opcode == Opcodes.INVOKESTATIC, owner, name, descriptor);

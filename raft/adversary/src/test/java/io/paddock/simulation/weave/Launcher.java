@@ -48,9 +48,7 @@ public final class Launcher {
                 // All identity hash codes are equal. Even a counter would make the order of hash maps depend on the
                 // class path.
                 "-XX:+UnlockExperimentalVMOptions",
-                "-XX:hashCode=2",
-                // Otherwise tasks without an executor run in the JVM's common pool.
-                "-Djava.util.concurrent.ForkJoinPool.common.parallelism=1"));
+                "-XX:hashCode=2"));
         command.addAll(options);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(arguments);

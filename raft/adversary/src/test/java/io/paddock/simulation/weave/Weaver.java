@@ -16,6 +16,9 @@ final class Weaver implements ClassFileTransformer {
     private static final String THREAD = "java/lang/Thread";
     private static final int STATIC_AND_PRIVATE = Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE;
     private static final String CONCURRENT = "java/util/concurrent/";
+    private static final String FUTURE = CONCURRENT + "CompletableFuture";
+    /** The methods of that class that choose the JVM's common pool. */
+    private static final List<String> DEFAULT_EXECUTORS = List.of("defaultExecutor(", "runAsync(", "supplyAsync(");
     /** Classes in which no thread waits. */
     private static final List<String> LEFT_ALONE = List.of("ConcurrentHashMap", "ConcurrentSkipList", "ForkJoin");
 
@@ -125,6 +128,9 @@ final class Weaver implements ClassFileTransformer {
             if (method.equals("exit()V") && name.equals(THREAD)) {
                 return new Prologue(next, "end");
             }
+            if (name.equals(FUTURE) && DEFAULT_EXECUTORS.stream().anyMatch(method::startsWith)) {
+                return new ThreadPerTask(next);
+            }
             if (substitutes.isInitialiser(name, method.substring(0, method.indexOf('(')))) {
                 return depth == Depth.ALL ? new Initialisation(next) : next;
             }
@@ -132,6 +138,28 @@ final class Weaver implements ClassFileTransformer {
                 return new Revertible(next, name, method);
             }
             return next;
+        }
+    }
+
+    /** Replaces the JVM's common pool, whose threads belong to no simulated process. */
+    private static final class ThreadPerTask extends MethodVisitor {
+
+        ThreadPerTask(MethodVisitor next) {
+            super(Opcodes.ASM9, next);
+        }
+
+        @Override
+        public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
+            if (name.equals("ASYNC_POOL")) {
+                mv.visitMethodInsn(
+                        Opcodes.INVOKESTATIC,
+                        "io/paddock/simulation/boot/Threads",
+                        "threadPerTask",
+                        "()Ljava/util/concurrent/Executor;",
+                        false);
+            } else {
+                super.visitFieldInsn(opcode, owner, name, descriptor);
+            }
         }
     }
 
