@@ -99,6 +99,8 @@ class StalledLogTest {
                         "@" + Files.writeString(directory.resolve("options"), "-Duser.name=" + user),
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
+                        "--enable-native-access=ALL-UNNAMED",
+                        "--sun-misc-unsafe-memory-access=allow",
                         "-Djava.io.tmpdir=" + directory,
                         "-Dlog4j2.configurationFile=../conf/log4j2.properties",
                         "-Dpaddock.statusFile=" + directory.resolve("status"),

@@ -8,6 +8,7 @@ import io.paddock.shell.line.CommandLineText;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
+import io.paddock.shell.program.ProgramRun;
 import io.paddock.shell.session.ConnectSettings;
 import io.paddock.shell.session.Profile;
 import io.paddock.shell.session.ShellSession;
@@ -156,7 +157,7 @@ final class RunningShell implements CommandHost {
             awaitSignals();
             return status;
         } catch (IOException e) {
-            throw ShellFailure.refused("Cannot run " + program.get(0) + ": " + e.getMessage());
+            throw ShellFailure.refused(ProgramRun.failureToStart(program.get(0), e));
         } finally {
             Signals.unregister("INT", before);
         }

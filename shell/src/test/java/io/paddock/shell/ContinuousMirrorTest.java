@@ -176,8 +176,9 @@ class ContinuousMirrorTest {
     void aMirrorWarnsAtItsStartThatItCannotPruneWhatWasThereBefore() throws Exception {
         create("/to", CreateMode.PERSISTENT);
         create("/to/a", CreateMode.PERSISTENT);
+        create("/to/foreign", CreateMode.PERSISTENT);
 
-        try (ShellUnderTest.Running mirror = start(address, "--prune")) {
+        try (ShellUnderTest.Running mirror = start(address, "--prune", "--protect", "/to/foreign")) {
             stop(mirror);
         }
 

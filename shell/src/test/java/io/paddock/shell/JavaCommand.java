@@ -57,6 +57,7 @@ final class JavaCommand {
     static List<String> withClassPath(String classPath, List<String> options, String mainClass, String... words) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
         command.addAll(options);
         command.add("-cp");
         command.add(classPath);

@@ -122,7 +122,7 @@ final class JvmPlannerTest {
 
         assertThat(plan.defaults())
                 .filteredOn(given -> !given.equals(SkippedOptions.FLAG))
-                .endsWith(isSmall ? "-XX:MaxInlineLevel=5" : "-XX:+UseParallelGC");
+                .endsWith(isSmall ? "-XX:MaxInlineLevel=5" : "-XX:+UseParallelGC", NATIVE_ACCESS, UNSAFE_ACCESS);
     }
 
     @ParameterizedTest

@@ -160,6 +160,15 @@ class TrainingTest {
                 .endsWith("no space\n");
     }
 
+    @Test
+    void aCacheMovesWithItsInstallation() throws Exception {
+        trainingIs(SUCCEEDS);
+        run(PREPARE, ATTEMPT);
+
+        assertThat(run("mv installed* moved; bin=$PWD/moved/bin", PRINT_OPTIONS))
+                .contains("server-25.jsa");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -168,8 +177,7 @@ class TrainingTest {
                 "touch \"$target/lib/plugin.jar\"",
                 "touch -r \"$target\"/*.stamp -d '+1 second' \"$target\"/*.jsa",
                 "rm \"$target\"/*.jsa",
-                "echo other >\"$target/server-25.jsa.stamp\"",
-                "mv installed* moved; bin=$PWD/moved/bin"
+                "echo other >\"$target/server-25.jsa.stamp\""
             })
     void anOutdatedCacheIsNotUsedUntilItIsTrainedAgain(String change) throws Exception {
         trainingIs(SUCCEEDS);

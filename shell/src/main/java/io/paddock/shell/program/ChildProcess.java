@@ -152,7 +152,7 @@ public final class ChildProcess implements AutoCloseable {
             program = Optional.of(builder.start());
             return program.get();
         } catch (IOException e) {
-            throw ShellFailure.refused("Cannot run " + words.get(0) + ": " + e.getMessage());
+            throw ShellFailure.refused(ProgramRun.failureToStart(words.get(0), e));
         }
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
@@ -98,5 +99,12 @@ public final class ProgramRun implements AutoCloseable {
             // A program of another user cannot be signalled, and the next run must not begin before its end.
             program.get().onExit().join();
         }
+    }
+
+    /** Returns the message for a program that did not start. Java's own would repeat the name. */
+    public static String failureToStart(String program, IOException error) {
+        Throwable cause = Objects.requireNonNullElse(error.getCause(), error);
+        return "Cannot run " + program + ": "
+                + String.valueOf(cause.getMessage()).strip();
     }
 }

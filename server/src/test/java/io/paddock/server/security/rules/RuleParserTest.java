@@ -78,7 +78,7 @@ final class RuleParserTest {
             "sasl:secret /shop r             | closing quote
             "sasl:secret"/shop r             | closing quote
             sasl:sec\u200bret /shop r        | invisible
-            mode=trial                       | 'mode trial' or 'mode enforce'
+            mode=trial                       | '''mode trial'' or ''mode enforce'''
             mode enforce                     | the other mode
             """)
     void aFaultyLineIsNamedWithoutItsText(String line, String problem) {

@@ -229,7 +229,7 @@ final class ProgramWatch {
             }
             return status.orElse(ExitStatus.REFUSED.code());
         } catch (IOException e) {
-            call.output().remark("Cannot run " + program.get(0) + ": " + e.getMessage());
+            call.output().remark(ProgramRun.failureToStart(program.get(0), e));
             return ExitStatus.REFUSED.code();
         }
     }
