@@ -322,7 +322,9 @@ final class ImageTest {
                 .start("migrate", "prepare")
                 .awaitLog("Caught up");
 
-        assertThat(server.output("paddock migrate switch")).contains(SERVING);
+        // These files do not show ZooKeeper's release.
+        assertThat(server.output("paddock migrate switch --zookeeper-is-disabled"))
+                .contains(SERVING);
         assertThat(server.output(USER)).isEqualTo("4711:4711\n");
         assertThat(server.output("paddock-shell get /old")).isEqualTo("kept\n");
         assertThat(server.exec("paddock migrate back").output()).contains("Stop the container");
