@@ -53,10 +53,12 @@
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
+    <!-- Also the reference of the comparisons, whose version the server reports. 3.10 would promise what the server
+         lacks or has another default for (see "ZooKeeper 3.10" in docs/reference/compatibility.md). -->
     <zookeeper.version>3.9.7</zookeeper.version>
 
     <!-- Overridden by a module that needs more; -D on the command line wins. -->

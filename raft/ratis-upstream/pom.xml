@@ -20,7 +20,8 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>${ratis.version}</version>
+      <!-- Maven Central lacks 3.3.1 of this jar. The interfaces that it implements are the same in both releases. -->
+      <version>3.3.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -80,6 +80,33 @@ class LatestMembersTest {
     }
 
     @Test
+    void aServerWithAnEmptyLogUsesCorrectedSettings() throws IOException {
+        try (TestEnsemble wrong = new TestEnsemble(directory, 5, 0, LogLimits.USUAL)) {
+            wrong.node(1).start(StartMode.FOUNDING);
+        }
+
+        try (TestEnsemble corrected = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode node = corrected.node(1);
+            node.start(StartMode.FOUNDING);
+
+            assertThat(node.raft().members()).isEqualTo(node.settings().members());
+        }
+    }
+
+    @Test
+    void aServerThatWaitsToBeAddedForgetsTheSettingsOfAnEarlierStart() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode node = ensemble.node(1);
+            node.start(StartMode.FOUNDING);
+            node.stop();
+
+            node.start(StartMode.JOINING);
+
+            assertThat(node.raft().division().getRaftConf().getCurrentPeers()).isEmpty();
+        }
+    }
+
+    @Test
     void aServerThatCannotStoreItsMembersStops() throws IOException {
         try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
             TestNode node = ensemble.node(1);

@@ -3,6 +3,9 @@ package io.paddock.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.raft.ratis.RatisTypes;
+import io.paddock.ratis.server.impl.RaftServerImpl;
+import io.paddock.ratis.server.leader.LogAppender;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -71,6 +74,30 @@ class SnapshotTest {
             written.addAll(RaftNodeTest.writeMany(ensemble.leader(), "z", 3));
             ensemble.awaitEverywhere(written);
             assertThat(away.halts()).isEmpty();
+        }
+    }
+
+    @Test
+    void aLeaderSendsNoEntriesWhosePredecessorItDoesNotKnow() throws IOException {
+        try (TestEnsemble ensemble =
+                TestEnsemble.steady(directory, TestEnsemble.SMALL).start()) {
+            TestNode away = ensemble.follower();
+            TestNode leader = ensemble.leader();
+            away.stop();
+            writeUntilPurged(leader, 20);
+            LogAppender appender = ((RaftServerImpl) leader.raft().division())
+                    .getRole()
+                    .getLeaderStateNonNull()
+                    .getLogAppenders()
+                    .filter(each -> RatisTypes.serverId(each.getFollowerId()) == away.id())
+                    .findFirst()
+                    .orElseThrow();
+            long first = appender.getRaftLog().getStartIndex();
+
+            appender.getFollower().setSnapshotIndex(first - 1);
+
+            assertThat(appender.getPrevious(first)).isNull();
+            assertThat(appender.shouldNotifyToInstallSnapshot()).isNotNull();
         }
     }
 

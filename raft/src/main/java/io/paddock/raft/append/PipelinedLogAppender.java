@@ -625,6 +625,23 @@ public final class PipelinedLogAppender extends LogAppenderBase
         hasClients = true;
     }
 
+    /**
+     * Also offers a snapshot whenever the term of the entry before the follower's next one is unknown. Ratis 3.3.1 sends
+     * the entries without that term if the follower has once reported a snapshot there, or if they begin at index 1. The
+     * follower could not check that they continue its log, which it may have lost since or got from another leader.
+     */
+    @Override
+    public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+        if (super.shouldInstallSnapshot(hasSnapshot)) {
+            return true;
+        }
+        long next = getFollower().getNextIndex();
+        return next > RaftLog.LEAST_VALID_LOG_INDEX
+                && next == log.getStartIndex()
+                && next < nextIndex()
+                && getPrevious(next) == null;
+    }
+
     /** Offers a snapshot, which the follower then fetches. Returns how long to wait before the next offer, in ms. */
     private long offerSnapshot(TermIndex available) throws IOException {
         long lacking = getFollower().getNextIndex();
@@ -644,7 +661,7 @@ public final class PipelinedLogAppender extends LogAppenderBase
 
     /**
      * Returns the first entry that the follower lacks according to its reply, even if it has acknowledged that entry
-     * before: then it has lost it. Ratis 3.3.0 never goes back behind acknowledged entries, and would send the same
+     * before: then it has lost it. Ratis 3.3.1 never goes back behind acknowledged entries, and would send the same
      * request for ever.
      */
     @Override

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Replaces the membership in the files that Ratis 3.3.0 reads when it starts. Raft itself changes it only if a quorum
+ * Replaces the membership in the files that Ratis 3.3.1 reads when it starts. Raft itself changes it only if a quorum
  * agrees, and changes no address; here the quorum is gone, or the server was standalone and had no address.
  */
 public record ForcedMembers(RaftSettings settings, ReplicatedState state, SnapshotFiles snapshots) {

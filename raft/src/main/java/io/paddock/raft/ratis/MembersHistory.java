@@ -7,7 +7,7 @@ import io.paddock.ratis.server.raftlog.RaftLog;
 import java.io.IOException;
 
 /**
- * Tells changes of members from the entries that only repeat them. Ratis 3.3.0 begins each term with such an entry, and each
+ * Tells changes of members from the entries that only repeat them. Ratis 3.3.1 begins each term with such an entry, and each
  * change with one that has the old members too.
  *
  * @param lastTerm the term at the end of the log

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Registries that measure nothing. Ratis 3.3.0 cannot do without some, finds them by {@link java.util.ServiceLoader},
+ * Registries that measure nothing. Ratis 3.3.1 cannot do without some, finds them by {@link java.util.ServiceLoader},
  * and times some twenty steps of each entry; its own registries keep a sample of every duration in a sorted map, which
  * costs more than some of those steps. Paddock counts its own metrics.
  *

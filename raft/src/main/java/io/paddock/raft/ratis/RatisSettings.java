@@ -63,7 +63,7 @@ public final class RatisSettings {
     private static void pinFlush(Map<String, String> pins) {
         // Acknowledges before the disk has it.
         pins.put(RaftServerConfigKeys.Log.UNSAFE_FLUSH_ENABLED_KEY, "false");
-        // In 3.3.0 it counts entries as flushed that were written after the flush began, and drops the exception of a
+        // In 3.3.1 it counts entries as flushed that were written after the flush began, and drops the exception of a
         // failed one.
         pins.put(RaftServerConfigKeys.Log.ASYNC_FLUSH_ENABLED_KEY, "false");
         // A flush covers all that waits: group commit. This many without a pause force one.
@@ -132,7 +132,7 @@ public final class RatisSettings {
         pins.put(RaftServerConfigKeys.LeaderElection.LEADER_STEP_DOWN_WAIT_TIME_KEY, ms(timeouts.electionMaxMs()));
         // A longer pause of the process is logged. In our build of Ratis, none closes the server or ends a leadership.
         pins.put(RaftServerConfigKeys.SLEEP_DEVIATION_THRESHOLD_KEY, "300ms");
-        // Reads do not go through Ratis: its linearizable ones can be stale in 3.3.0, and a lease would forbid short
+        // Reads do not go through Ratis: its linearizable ones can be stale in 3.3.1, and a lease would forbid short
         // first elections.
         pins.put(RaftServerConfigKeys.Read.OPTION_KEY, "DEFAULT");
         pins.put(RaftServerConfigKeys.Read.LEADER_LEASE_ENABLED_KEY, "false");

@@ -293,7 +293,7 @@ final class PeerListener implements Closeable {
     }
 
     /**
-     * The request with a commit that it vouches for. One that does not name the entry before its own vouches for its own entries alone, but Ratis 3.3.0
+     * The request with a commit that it vouches for. One that does not name the entry before its own vouches for its own entries alone, but Ratis 3.3.1
      * takes it for one that vouches for the next one too: a heartbeat would commit the first entry of this log, whichever leader that is from.
      */
     private static AppendEntriesRequestProto vouched(AppendEntriesRequestProto request) {

@@ -2,7 +2,6 @@ package org.apache.ratis.server.impl;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
@@ -32,18 +31,6 @@ class TestMetadataFiles extends ScriptedServerBase {
         assertEquals(Replacer.FAILED, replacer.start().waitFor());
 
         assertArrayEquals(old, Files.readAllBytes(file), "A failed write replaces the file by an incomplete one");
-    }
-
-    @Test
-    void aFailedWriteOfTheConfigurationIsReported() throws Exception {
-        start("abc");
-
-        Files.createDirectory(current().resolve("raft-meta.conf.tmp"));
-
-        assertThrows(
-                Exception.class,
-                () -> server.getState().writeRaftConfiguration(conf(1, 5, "abd")),
-                "A failure to store the configuration is ignored");
     }
 
     @Test

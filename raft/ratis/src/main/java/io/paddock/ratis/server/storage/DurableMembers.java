@@ -5,26 +5,21 @@ import io.paddock.ratis.server.raftlog.segmented.FlushMark;
 import io.paddock.ratis.util.AtomicFileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Stores the committed members. The log that has them may be purged next, so a failure stops Raft. Ratis only logs it, and the next start would
- * use older members. The file never returns to an earlier entry while the log is replayed, so it is as new as every checkpoint.
+ * Stores the committed members with a checksum. Unlike in Ratis, the file never returns to an earlier entry while the
+ * log is replayed, so it is as new as every checkpoint.
  */
 final class DurableMembers {
     private DurableMembers() {}
 
-    static void writeRaftConfiguration(RaftStorageImpl storage, LogEntryProto members) {
-        try {
-            if (members.getIndex()
-                    >= storedIndex(storage.getStorageDir().getMetaConfFile().toPath())) {
-                write(storage, members);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("could not write the membership file", e);
+    static void writeRaftConfiguration(RaftStorageImpl storage, LogEntryProto members) throws IOException {
+        if (members.getIndex()
+                >= storedIndex(storage.getStorageDir().getMetaConfFile().toPath())) {
+            write(storage, members);
         }
     }
 

@@ -27,6 +27,7 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
     private static final String LOCK = "in_use.lock";
     private static final String TERM_AND_VOTE = "raft-meta";
     private static final String MEMBERS = TERM_AND_VOTE + ".conf";
+    private static final String FIRST_MEMBERS = TERM_AND_VOTE + ".bootstrap";
 
     /** The state of the directory. */
     enum StorageState {
@@ -70,6 +71,11 @@ class RaftStorageDirectoryImpl implements RaftStorageDirectory {
 
     File getMetaConfFile() {
         return new File(getCurrentDir(), MEMBERS);
+    }
+
+    /** Ratis looks for this file at each start. It never exists; see {@link FirstMembers}. */
+    File getBootstrapConfFile() {
+        return new File(getCurrentDir(), FIRST_MEMBERS);
     }
 
     /** Returns whether the directory has no log that formatting would delete. */

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Finds in a follower's messages that its leader has another entry in the place of one that it has committed. */
 public final class ConflictChecker {
-    // Ratis 3.3.0 logs these lines in turn, because such a follower neither accepts nor replaces the entry.
+    // Ratis 3.3.1 logs these lines in turn, because such a follower neither accepts nor replaces the entry.
     private static final Pattern REJECTIONS =
             Pattern.compile("already exists \\(snapshotIndex: (-?\\d+), commitIndex: (\\d+)\\)\n.*INCONSISTENCY.*\n"
                     + ".*previous log entry \\(t:\\d+, i:(\\d+)\\) not found");

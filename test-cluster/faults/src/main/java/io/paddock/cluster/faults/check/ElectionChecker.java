@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * committed. A message that a kill discards can hide a violation but never invents one. Owned by one thread.
  */
 public final class ElectionChecker {
-    // Ratis 3.3.0 logs these lines. The thread that wins an election appends the first entry of the term.
+    // Ratis 3.3.1 logs these lines. The thread that wins an election appends the first entry of the term.
     private static final Pattern WON =
             Pattern.compile("(\\S+-LeaderElection\\d+) .*CANDIDATE to LEADER at term (\\d+)");
     private static final Pattern FIRST_ENTRY =

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * A kill may discard the last messages, which can hide a forgotten vote but never invents one. Owned by one thread at a time.
  */
 public final class VoteChecker {
-    /** Ratis 3.3.0 logs these lines after a vote for another server and after a won election. */
+    /** Ratis 3.3.1 logs these lines after a vote for another server and after a won election. */
     private static final Pattern VOTE = Pattern.compile(
             "(?:replies to ELECTION vote request: (\\d+)<-\\d+#\\d+:OK-t|CANDIDATE to LEADER at term )(\\d+)");
 

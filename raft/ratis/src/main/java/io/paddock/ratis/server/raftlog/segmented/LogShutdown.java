@@ -5,7 +5,7 @@ import io.paddock.ratis.util.TimeDuration;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
-/** Closes a log at once. Ratis' own way takes up to a second, or for ever. */
+/** Closes a log after its last fsync. Ratis' own way can deadlock, or fail a slow fsync. */
 final class LogShutdown {
     private static final TimeDuration FLUSH_TIME_MAX = TimeDuration.ONE_MINUTE;
 
@@ -27,8 +27,8 @@ final class LogShutdown {
     }
 
     /**
-     * The thread that writes the log waits a second for something to do, unless it is woken. Ratis gives it three
-     * seconds and then closes its file, so that a slow flush ends as a failed one and stops the server.
+     * Ratis gives the thread that writes the log three seconds and then closes its file, so that a slow flush ends as a
+     * failed one and stops the server. So this waits for the thread first, and must wake it as Ratis would.
      */
     static void close(SegmentedRaftLogWorker writer) {
         writer.running = false;
