@@ -49,7 +49,7 @@ final class ShippedJvmOptionsTest {
         Process launcher = builder.start();
         String plan = new String(launcher.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(launcher.waitFor()).as(plan).isZero();
-        return Pattern.compile("'(-(?:XX:|D)[^']*)'")
+        return Pattern.compile("'(-(?:XX:|Xlog:|D)[^']*)'")
                 .matcher(plan)
                 .results()
                 .map(option -> option.group(1))
