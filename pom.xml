@@ -56,6 +56,7 @@
     <ratis.version>3.3.1</ratis.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <spotbugs.version>4.10.5</spotbugs.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <!-- Also the reference of the comparisons, whose version the server reports. 3.10 would promise what the server
          lacks or has another default for (see "ZooKeeper 3.10" in docs/reference/compatibility.md). -->
@@ -158,6 +159,12 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <!-- For the compiler alone: the annotations on ZooKeeper's classes, which its own pom omits. -->
+        <groupId>com.github.spotbugs</groupId>
+        <artifactId>spotbugs-annotations</artifactId>
+        <version>${spotbugs.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.curator</groupId>

@@ -63,7 +63,6 @@
       <!-- For the compiler alone: the annotations on ZooKeeper's classes, which its own pom leaves out. -->
       <groupId>com.github.spotbugs</groupId>
       <artifactId>spotbugs-annotations</artifactId>
-      <version>4.0.2</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

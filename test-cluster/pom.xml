@@ -44,12 +44,6 @@
         <version>1.1.10.13</version>
       </dependency>
       <dependency>
-        <!-- For the compiler alone: the annotations on ZooKeeper's classes, which its own pom omits. -->
-        <groupId>com.github.spotbugs</groupId>
-        <artifactId>spotbugs-annotations</artifactId>
-        <version>4.0.2</version>
-      </dependency>
-      <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
