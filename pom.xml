@@ -43,7 +43,7 @@
     <jackson.version>2.23.1</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
     <jctools.version>4.0.7</jctools.version>
-    <jline.version>3.30.13</jline.version>
+    <jline.version>4.7.1</jline.version>
     <js-yaml.version>4.3.3</js-yaml.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>

@@ -24,6 +24,8 @@ split_properties "${JVMFLAGS:-}"
 flags="-Xmx${ZK_CLIENT_HEAP:-256}m ${CLIENT_JVMFLAGS:-} ${GIVEN_OPTIONS[*]-}"
 # The client of ZooKeeper 3.9.5 refuses DIGEST-MD5 in this mode, which is its default.
 if logs_in_with_password "$flags"; then flags="-Dzookeeper.fips-mode=false $flags"; fi
+# As in Paddock's shell, JLine uses its quickest provider, and sends no questions to the terminal.
+flags="-Dorg.jline.terminal.providers=jni,ffm,exec -Dorg.jline.terminal.graphemeCluster=false $flags"
 # The server's log reports an old JAVA_HOME; scripts read this output.
 PADDOCK_IGNORED_JAVA='' shell_command "$flags"
 if [ -n "${PADDOCK_WITHOUT_JLINE:-}" ]; then

@@ -57,8 +57,14 @@ final class InteractiveLoop {
     static Optional<Terminal> terminal() {
         JLINE.setLevel(Level.SEVERE);
         try {
-            return Optional.of(
-                    TerminalBuilder.builder().system(true).dumb(false).build());
+            return Optional.of(TerminalBuilder.builder()
+                    .system(true)
+                    .dumb(false)
+                    // FFM takes 0.2 s longer to link, but needs no temporary file.
+                    .providers("jni,ffm,exec")
+                    // Asking the terminal would discard what was typed ahead.
+                    .graphemeCluster(false)
+                    .build());
         } catch (IOException | IllegalStateException noTerminal) {
             return Optional.empty();
         }

@@ -25,6 +25,17 @@ final class PasteReader extends LineReaderImpl {
         this.keyboard = keyboard;
         // An exclamation mark in data is not a reference to the history.
         setOpt(Option.DISABLE_EVENT_EXPANSION);
+        getWidgets().put(CALLBACK_INIT, () -> {
+            allowSignals();
+            return true;
+        });
+    }
+
+    /** JLine's raw mode keeps the terminal from sending signals, so Ctrl-Z would not suspend the shell. */
+    private void allowSignals() {
+        Attributes attributes = terminal.getAttributes();
+        attributes.setLocalFlag(Attributes.LocalFlag.ISIG, true);
+        terminal.setAttributes(attributes);
     }
 
     /** Between prompts, only whole lines count. */
@@ -41,6 +52,7 @@ final class PasteReader extends LineReaderImpl {
         StringBuilder text = new StringBuilder();
         Attributes before = terminal.enterRawMode();
         try {
+            allowSignals();
             for (int c = terminal.reader().read(GAP_MS_MAX);
                     c >= 0;
                     c = terminal.reader().read(GAP_MS_MAX)) {
@@ -50,6 +62,15 @@ final class PasteReader extends LineReaderImpl {
             terminal.setAttributes(before);
         }
         return text.toString().replace(BRACKETED_PASTE_BEGIN, "").replace(BRACKETED_PASTE_END, "");
+    }
+
+    /** JLine enters raw mode again when a suspended shell continues. */
+    @Override
+    protected void handleSignal(Terminal.Signal signal) {
+        super.handleSignal(signal);
+        if (signal == Terminal.Signal.CONT) {
+            allowSignals();
+        }
     }
 
     /** Reads a marked paste. JLine would make two line breaks of CRLF, and read ahead unnoticed. */

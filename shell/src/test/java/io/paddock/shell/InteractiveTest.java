@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 class InteractiveTest {
     private static final String CTRL_C = "\u0003";
     private static final String CTRL_D = "\u0004";
+    private static final String CTRL_Z = "\u001a";
     private static final String TAB = "\t";
     private static final String PREVIOUS = "\u0010";
 
@@ -163,6 +165,23 @@ class InteractiveTest {
             session.awaitOutput("(CONNECTED) 1] ");
             session.type("ls /\r");
             session.awaitOutput("[]");
+        }
+    }
+
+    @Test
+    void aLineTypedBeforeThePromptRunsAndCtrlZSuspendsTheShell() throws Exception {
+        List<String> jobControl = new ArrayList<>(List.of("bash", "-mc", "\"$@\"; echo suspended; fg", "bash"));
+        jobControl.addAll(JavaCommand.ofShell());
+        try (TerminalSession session = TerminalSession.run(environment(), jobControl)) {
+            session.type("help ls\r");
+            session.awaitOutput(") 1] ");
+
+            session.type(CTRL_Z);
+
+            session.awaitOutput("suspended");
+            session.awaitOutput(") 1] ");
+            session.type(CTRL_D);
+            assertThat(session.awaitEnd()).isZero();
         }
     }
 
