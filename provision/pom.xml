@@ -41,7 +41,7 @@
     </dependency>
     <dependency>
       <!-- JSON sources: the streaming reader alone, which tells line and column of an error. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>

@@ -68,7 +68,7 @@
     </dependency>
     <dependency>
       <!-- Reads the reports' JSON. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <scope>test</scope>
     </dependency>

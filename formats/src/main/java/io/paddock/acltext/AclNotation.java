@@ -1,13 +1,14 @@
 package io.paddock.acltext;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads and writes ACLs as zkCli does: {@code scheme:id:permissions}, separated by commas.
@@ -90,14 +91,14 @@ public final class AclNotation {
     private static final class Quoted {
         static String read(String identity) {
             String mistake = identity + " is no JSON string; within its quotes, write a comma as \\u002c";
-            try (JsonParser parser = new JsonFactory().createParser(identity)) {
+            try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), identity)) {
                 parser.nextToken();
-                String text = parser.getText();
+                String text = parser.getString();
                 if (parser.nextToken() != null) {
                     throw new IllegalArgumentException(mistake);
                 }
                 return text;
-            } catch (IOException e) {
+            } catch (JacksonException e) {
                 throw new IllegalArgumentException(mistake, e);
             }
         }

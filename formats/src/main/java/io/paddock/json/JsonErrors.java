@@ -1,7 +1,7 @@
 package io.paddock.json;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
 
 /** Words the errors of Jackson's parser for users. */
 public final class JsonErrors {
@@ -9,13 +9,16 @@ public final class JsonErrors {
     private static final Pattern OMITTED = Pattern.compile(
             " \\(?(?:'.' \\(code|\\(CTRL-CHAR, code) [^)]*\\)(?:\\)(?=:| in|$))?"
                     + "|(?<=^Unrecognized token|^Non-standard token) '[^']*'"
-                    + "|: enable `.*| \\(not recognized as one.*| \\([^()]*\\[Source.*",
+                    + "|: enable `.*|, from `[^`]*`| \\((?:not recognized as one|consider enabling).*| \\([^()]*\\[Source.*",
             Pattern.DOTALL);
 
     private JsonErrors() {}
 
     /** Returns the parser's reason, without the text that it has rejected. */
-    public static String reason(JsonProcessingException e) {
-        return OMITTED.matcher(e.getOriginalMessage()).replaceAll("");
+    public static String reason(JacksonException e) {
+        return OMITTED.matcher(e.getOriginalMessage())
+                .replaceAll("")
+                .replace("property name", "field name")
+                .replaceFirst("require enabling `.*", "are not allowed");
     }
 }

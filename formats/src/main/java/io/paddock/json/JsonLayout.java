@@ -1,16 +1,21 @@
 package io.paddock.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.PrettyPrinter;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
-import com.fasterxml.jackson.core.util.Separators;
-import java.io.IOException;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.MinimalPrettyPrinter;
+import tools.jackson.core.util.Separators;
 
 /** The spaces and line ends between values. */
 public enum JsonLayout {
@@ -21,36 +26,55 @@ public enum JsonLayout {
     /** As in ZooKeeper 3.9.5's AdminServer: one field on each line, and the elements of a list side by side. */
     ZOOKEEPER;
 
+    private static final int LEVELS_MAX = 1000;
+
     /** Returns a text in this layout, or nothing if it is no JSON or would have more than about {@code lengthMax} characters. */
     public Optional<String> reformat(String json, int lengthMax) {
-        JsonFactory factory = new JsonFactory();
+        JsonFactory factory = JsonFactory.builder()
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(LEVELS_MAX)
+                        .build())
+                .streamWriteConstraints(StreamWriteConstraints.builder()
+                        .maxNestingDepth(LEVELS_MAX)
+                        .build())
+                .build();
         StringWriter text = new StringWriter();
-        try (JsonParser in = factory.createParser(json);
-                JsonGenerator out = factory.createGenerator(text).setPrettyPrinter(newPrinter())) {
+        try (JsonParser in = factory.createParser(ObjectReadContext.empty(), json);
+                JsonGenerator out = newGenerator(factory, text)) {
             while (in.nextToken() != null) {
                 if (text.getBuffer().length() > lengthMax) {
                     return Optional.empty();
                 }
                 if (in.currentToken().isNumeric()) {
                     // A conversion would change the digits.
-                    out.writeNumber(in.getText());
+                    out.writeNumber(in.getString());
                 } else {
                     out.copyCurrentEvent(in);
                 }
             }
-        } catch (IOException notJson) {
+        } catch (JacksonException notJson) {
             return Optional.empty();
         }
         return Optional.of(text.toString());
     }
 
-    PrettyPrinter newPrinter() {
+    JsonGenerator newGenerator(JsonFactory factory, Writer text) {
+        ObjectWriteContext context = new ObjectWriteContext.Base() {
+            @Override
+            public PrettyPrinter getPrettyPrinter() {
+                return newPrinter();
+            }
+        };
+        return factory.createGenerator(context, text);
+    }
+
+    private PrettyPrinter newPrinter() {
         DefaultIndenter lines = new DefaultIndenter("  ", "\n");
         return switch (this) {
             case COMPACT -> new MinimalPrettyPrinter();
             case INDENTED ->
                 new DefaultPrettyPrinter(Separators.createDefaultInstance()
-                                .withObjectFieldValueSpacing(Separators.Spacing.AFTER)
+                                .withObjectNameValueSpacing(Separators.Spacing.AFTER)
                                 .withObjectEmptySeparator("")
                                 .withArrayEmptySeparator(""))
                         .withObjectIndenter(lines)

@@ -1,15 +1,6 @@
 package io.paddock.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.SerializableString;
-import com.fasterxml.jackson.core.StreamWriteConstraints;
-import com.fasterxml.jackson.core.io.CharacterEscapes;
-import com.fasterxml.jackson.core.io.SerializedString;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +8,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.SerializableString;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.io.CharacterEscapes;
+import tools.jackson.core.io.SerializedString;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Writes maps, lists, streams, numbers, booleans and null as JSON. Writes any other value as its text, also a number
@@ -32,7 +29,7 @@ public final class JsonWriter {
      * @param escape returns the escape sequence of a character
      */
     public JsonWriter(Predicate<Character> isEscaped, Function<Character, String> escape) {
-        this.factory = new JsonFactoryBuilder()
+        this.factory = JsonFactory.builder()
                 .characterEscapes(new Escapes(isEscaped, escape))
                 .streamWriteConstraints(StreamWriteConstraints.builder()
                         .maxNestingDepth(Integer.MAX_VALUE)
@@ -48,21 +45,20 @@ public final class JsonWriter {
     /** Returns the text of a value, or nothing if it has more than {@code lengthMax} characters. It stops reading the value then. */
     public Optional<String> text(Object value, JsonLayout layout, int lengthMax) {
         StringWriter text = new StringWriter();
-        try (JsonGenerator out = factory.createGenerator(text).setPrettyPrinter(layout.newPrinter())) {
+        try (JsonGenerator out = layout.newGenerator(factory, text)) {
             write(value, out, () -> text.getBuffer().length() <= lengthMax);
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to a string cannot fail", e);
         }
         return text.getBuffer().length() <= lengthMax ? Optional.of(text.toString()) : Optional.empty();
     }
 
-    private static void write(Object value, JsonGenerator out, BooleanSupplier hasRoom) throws IOException {
+    @SuppressWarnings("IfChainToSwitch") // Java generates a class for such a switch, which delays a single command.
+    private static void write(Object value, JsonGenerator out, BooleanSupplier hasRoom) {
         if (value instanceof Map<?, ?> fields) {
             out.writeStartObject();
             Iterator<? extends Map.Entry<?, ?>> left = fields.entrySet().iterator();
             while (left.hasNext() && hasRoom.getAsBoolean()) {
                 Map.Entry<?, ?> field = left.next();
-                out.writeFieldName(field.getKey().toString());
+                out.writeName(field.getKey().toString());
                 write(field.getValue(), out, hasRoom);
             }
             out.writeEndObject();
@@ -81,8 +77,7 @@ public final class JsonWriter {
         }
     }
 
-    private static void writeArray(Iterator<?> elements, JsonGenerator out, BooleanSupplier hasRoom)
-            throws IOException {
+    private static void writeArray(Iterator<?> elements, JsonGenerator out, BooleanSupplier hasRoom) {
         out.writeStartArray();
         while (elements.hasNext() && hasRoom.getAsBoolean()) {
             write(elements.next(), out, hasRoom);

@@ -1,18 +1,17 @@
 package io.paddock.provision;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.paddock.json.JsonErrors;
 import io.paddock.provision.file.FalseBlanks;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.json.JsonFactory;
 
 /** Reads JSON. Numbers and booleans are used as they are written. */
 final class JsonSource {
@@ -40,23 +39,21 @@ final class JsonSource {
                 .build();
         JsonFactory factory =
                 JsonFactory.builder().streamReadConstraints(constraints).build();
-        try (JsonParser parser = factory.createParser(text)) {
+        try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
             return new JsonSource(file, parser).document();
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw SourceNode.failure(where(file, e.getLocation()), "not JSON: " + reason(text, e));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
     /** A position alone does not explain a character that looks like a blank. */
-    private static String reason(String text, JsonProcessingException e) {
+    private static String reason(String text, JacksonException e) {
         int at = e.getLocation() == null ? -1 : (int) e.getLocation().getCharOffset();
         boolean isFalseBlank = at >= 0 && at < text.length() && FalseBlanks.contains(text.charAt(at));
         return isFalseBlank ? "found " + FalseBlanks.advice(text.charAt(at)) : JsonErrors.reason(e);
     }
 
-    private SourceNode document() throws IOException {
+    private SourceNode document() {
         try {
             parser.nextToken();
             SourceNode root = convert();
@@ -69,7 +66,7 @@ final class JsonSource {
         }
     }
 
-    private SourceNode convert() throws IOException {
+    private SourceNode convert() {
         String where = where();
         JsonToken token = parser.currentToken();
         if (token == null) {
@@ -79,14 +76,14 @@ final class JsonSource {
             case START_OBJECT -> object(where);
             case START_ARRAY -> array(where);
             case VALUE_NULL -> SourceNode.nothing(where);
-            case VALUE_STRING -> SourceNode.text(parser.getText(), where);
+            case VALUE_STRING -> SourceNode.text(parser.getString(), where);
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT, VALUE_TRUE, VALUE_FALSE ->
-                SourceNode.bare(parser.getText(), where);
+                SourceNode.bare(parser.getString(), where);
             default -> throw SourceNode.failure(where, "not JSON: " + token);
         };
     }
 
-    private SourceNode object(String where) throws IOException {
+    private SourceNode object(String where) {
         SourceNode parent = SourceNode.parent(where);
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
@@ -96,7 +93,7 @@ final class JsonSource {
         return parent;
     }
 
-    private SourceNode array(String where) throws IOException {
+    private SourceNode array(String where) {
         List<SourceNode> members = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             members.add(convert());
@@ -108,7 +105,7 @@ final class JsonSource {
         return where(file, parser.currentTokenLocation());
     }
 
-    private static String where(String file, JsonLocation location) {
+    private static String where(String file, TokenStreamLocation location) {
         return location == null ? file : file + ":" + location.getLineNr() + ":" + location.getColumnNr();
     }
 }

@@ -1,13 +1,15 @@
 package io.paddock.notices;
 
-import com.fasterxml.jackson.core.JsonEncoding;
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.paddock.notices.Catalog.Part;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.core.JsonEncoding;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /** Writes a bill of materials in CycloneDX 1.6. It has no time and no serial number, so builds are reproducible. */
 final class CycloneDxWriter {
@@ -21,25 +23,31 @@ final class CycloneDxWriter {
         this.json = json;
     }
 
-    static void write(Path file, Contents contents) throws IOException {
-        try (JsonGenerator json = new JsonFactory().createGenerator(file.toFile(), JsonEncoding.UTF8)) {
-            new CycloneDxWriter(json.useDefaultPrettyPrinter()).document(contents);
+    static void write(Path file, Contents contents) {
+        ObjectWriteContext indented = new ObjectWriteContext.Base() {
+            @Override
+            public PrettyPrinter getPrettyPrinter() {
+                return new DefaultPrettyPrinter();
+            }
+        };
+        try (JsonGenerator json = new JsonFactory().createGenerator(indented, file, JsonEncoding.UTF8)) {
+            new CycloneDxWriter(json).document(contents);
         }
     }
 
-    private void document(Contents contents) throws IOException {
+    private void document(Contents contents) {
         json.writeStartObject();
-        json.writeStringField("bomFormat", "CycloneDX");
-        json.writeStringField("specVersion", "1.6");
-        json.writeNumberField("version", 1);
-        json.writeObjectFieldStart("metadata");
-        json.writeObjectFieldStart("component");
-        json.writeStringField("type", "application");
-        json.writeStringField("name", contents.product());
-        json.writeStringField("version", contents.version());
+        json.writeStringProperty("bomFormat", "CycloneDX");
+        json.writeStringProperty("specVersion", "1.6");
+        json.writeNumberProperty("version", 1);
+        json.writeObjectPropertyStart("metadata");
+        json.writeObjectPropertyStart("component");
+        json.writeStringProperty("type", "application");
+        json.writeStringProperty("name", contents.product());
+        json.writeStringProperty("version", contents.version());
         json.writeEndObject();
         json.writeEndObject();
-        json.writeArrayFieldStart("components");
+        json.writeArrayPropertyStart("components");
         for (Library library : contents.libraries()) {
             library(library);
         }
@@ -50,20 +58,20 @@ final class CycloneDxWriter {
         json.writeEndObject();
     }
 
-    private void library(Library library) throws IOException {
+    private void library(Library library) {
         Artifact artifact = library.artifact();
         startComponent(artifact.name(), artifact.packageUrl(), library.licences());
-        json.writeStringField("bom-ref", artifact.packageUrl());
-        json.writeStringField("group", artifact.group());
-        json.writeStringField("version", artifact.version());
-        json.writeArrayFieldStart("hashes");
+        json.writeStringProperty("bom-ref", artifact.packageUrl());
+        json.writeStringProperty("group", artifact.group());
+        json.writeStringProperty("version", artifact.version());
+        json.writeArrayPropertyStart("hashes");
         json.writeStartObject();
-        json.writeStringField("alg", "SHA-256");
-        json.writeStringField("content", library.sha256());
+        json.writeStringProperty("alg", "SHA-256");
+        json.writeStringProperty("content", library.sha256());
         json.writeEndObject();
         json.writeEndArray();
         if (!library.parts().isEmpty()) {
-            json.writeArrayFieldStart("components");
+            json.writeArrayPropertyStart("components");
             for (Part part : library.parts()) {
                 part(part);
             }
@@ -72,42 +80,42 @@ final class CycloneDxWriter {
         json.writeEndObject();
     }
 
-    private void runtime(JavaRuntime runtime) throws IOException {
+    private void runtime(JavaRuntime runtime) {
         startComponent("openjdk", runtime.packageUrl(), List.of(JavaRuntime.LICENCE));
-        json.writeStringField("version", runtime.version());
-        json.writeStringField("publisher", runtime.vendor());
-        json.writeObjectFieldStart("pedigree");
-        json.writeStringField("notes", JavaRuntime.CHANGE);
+        json.writeStringProperty("version", runtime.version());
+        json.writeStringProperty("publisher", runtime.vendor());
+        json.writeObjectPropertyStart("pedigree");
+        json.writeStringProperty("notes", JavaRuntime.CHANGE);
         json.writeEndObject();
         json.writeEndObject();
     }
 
-    private void part(Part part) throws IOException {
+    private void part(Part part) {
         startComponent(part.name(), part.packageUrl(), List.of(part.licence()));
         if (part.version().isPresent()) {
-            json.writeStringField("version", part.version().get());
+            json.writeStringProperty("version", part.version().get());
         }
         if (!part.change().isEmpty()) {
-            json.writeObjectFieldStart("pedigree");
-            json.writeStringField("notes", part.change());
+            json.writeObjectPropertyStart("pedigree");
+            json.writeStringProperty("notes", part.change());
             json.writeEndObject();
         }
         json.writeEndObject();
     }
 
-    private void startComponent(String name, String packageUrl, List<String> licences) throws IOException {
+    private void startComponent(String name, String packageUrl, List<String> licences) {
         json.writeStartObject();
-        json.writeStringField("type", "library");
-        json.writeStringField("name", name);
-        json.writeStringField("purl", packageUrl);
+        json.writeStringProperty("type", "library");
+        json.writeStringProperty("name", name);
+        json.writeStringProperty("purl", packageUrl);
         if (licences.isEmpty()) {
             return;
         }
-        json.writeArrayFieldStart("licenses");
+        json.writeArrayPropertyStart("licenses");
         for (String licence : licences) {
             json.writeStartObject();
-            json.writeObjectFieldStart("license");
-            json.writeStringField(SPDX_IDS.contains(licence) ? "id" : "name", licence);
+            json.writeObjectPropertyStart("license");
+            json.writeStringProperty(SPDX_IDS.contains(licence) ? "id" : "name", licence);
             json.writeEndObject();
             json.writeEndObject();
         }

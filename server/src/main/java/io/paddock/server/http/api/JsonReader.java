@@ -1,19 +1,17 @@
 package io.paddock.server.http.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.paddock.json.JsonErrors;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** Reads a JSON text as maps, lists, texts, whole numbers, booleans and null. Refuses fractions, because no request has any. */
 final class JsonReader {
@@ -24,9 +22,9 @@ final class JsonReader {
     /** Messages do not repeat longer names. */
     private static final int NAME_CHARS_MAX = 40;
 
-    private static final JsonFactory FACTORY = new JsonFactoryBuilder()
+    private static final JsonFactory FACTORY = JsonFactory.builder()
             // Otherwise, the names that any client sends would stay in a shared table.
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .disable(JsonFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
             .enable(JsonReadFeature.ALLOW_LEADING_ZEROS_FOR_NUMBERS)
             // The limit of the body applies instead.
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -38,14 +36,12 @@ final class JsonReader {
 
     /** Returns the object in a text. */
     static Map<?, ?> object(String text) throws Failure {
-        try (JsonParser parser = FACTORY.createParser(text.toCharArray())) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text.toCharArray())) {
             return document(parser, text);
-        } catch (IOException e) {
-            throw new UncheckedIOException("reading an array cannot fail", e);
         }
     }
 
-    private static Map<?, ?> document(JsonParser parser, String text) throws IOException, Failure {
+    private static Map<?, ?> document(JsonParser parser, String text) throws Failure {
         try {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
                 throw malformed(parser, text.isBlank() ? "it is empty" : "it must begin with {");
@@ -55,7 +51,7 @@ final class JsonReader {
                 throw malformed(parser, "more text follows the object");
             }
             return fields;
-        } catch (JsonProcessingException notJson) {
+        } catch (JacksonException notJson) {
             throw malformed(parser, JsonErrors.reason(notJson));
         }
     }
@@ -65,14 +61,14 @@ final class JsonReader {
                 + parser.currentLocation().getCharOffset());
     }
 
-    private static Object value(JsonParser parser, int depth) throws IOException, Failure {
+    private static Object value(JsonParser parser, int depth) throws Failure {
         if (depth > DEPTH_MAX) {
             throw malformed(parser, "it has more than " + DEPTH_MAX + " levels");
         }
         return switch (parser.currentToken()) {
             case START_OBJECT -> fields(parser, depth);
             case START_ARRAY -> elements(parser, depth);
-            case VALUE_STRING -> parser.getText();
+            case VALUE_STRING -> parser.getString();
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> wholeNumber(parser);
             case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
             case VALUE_NULL -> null;
@@ -80,7 +76,7 @@ final class JsonReader {
         };
     }
 
-    private static long wholeNumber(JsonParser parser) throws IOException, Failure {
+    private static long wholeNumber(JsonParser parser) throws Failure {
         if (parser.currentToken() == JsonToken.VALUE_NUMBER_FLOAT) {
             throw malformed(parser, subject(parser) + " must be a whole number, without a point or an exponent");
         }
@@ -90,14 +86,14 @@ final class JsonReader {
         return parser.getLongValue();
     }
 
-    private static String subject(JsonParser parser) throws IOException {
+    private static String subject(JsonParser parser) {
         String name = parser.currentName();
         return name == null || name.length() > NAME_CHARS_MAX ? "a value" : "the field " + name;
     }
 
-    private static Map<String, Object> fields(JsonParser parser, int depth) throws IOException, Failure {
+    private static Map<String, Object> fields(JsonParser parser, int depth) throws Failure {
         Map<String, Object> fields = new HashMap<>();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
             if (fields.containsKey(name)) {
                 throw malformed(parser, subject(parser) + " appears twice");
             }
@@ -107,7 +103,7 @@ final class JsonReader {
         return fields;
     }
 
-    private static List<Object> elements(JsonParser parser, int depth) throws IOException, Failure {
+    private static List<Object> elements(JsonParser parser, int depth) throws Failure {
         List<Object> elements = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             elements.add(value(parser, depth + 1));

@@ -2,35 +2,31 @@ package io.paddock.server.http.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonMetaSchema;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.NonValidationKeyword;
-import com.networknt.schema.SchemaValidatorsConfig;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.oas.OpenApi30;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.dialect.Dialects;
+import com.networknt.schema.keyword.NonValidationKeyword;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Compares requests and replies with the OpenAPI document. Unlike a client, it accepts no field that the document lacks. */
 final class Contract {
     static final ObjectMapper JSON = new ObjectMapper();
 
-    private static final JsonMetaSchema DIALECT = JsonMetaSchema.builder(OpenApi30.getInstance())
+    private static final SchemaRegistry REGISTRY = SchemaRegistry.withDialect(Dialect.builder(Dialects.getOpenApi30())
             .keyword(new NonValidationKeyword("components"))
-            .build();
-    private static final JsonSchemaFactory FACTORY = JsonSchemaFactory.getInstance(
-            SpecVersion.VersionFlag.V4, builder -> builder.metaSchema(DIALECT).defaultMetaSchemaIri(DIALECT.getIri()));
+            .build());
 
     private final Routes routes = new Routes();
     private final JsonNode document;
-    private final Map<JsonNode, JsonSchema> schemas = new ConcurrentHashMap<>();
+    private final Map<JsonNode, Schema> schemas = new ConcurrentHashMap<>();
 
     Contract() throws IOException {
         document = JSON.readTree(OpenApi.document(routes.operations()));
@@ -83,12 +79,10 @@ final class Contract {
                 .isEmpty();
     }
 
-    private JsonSchema compiled(JsonNode schema) {
+    private Schema compiled(JsonNode schema) {
         ObjectNode whole = JSON.createObjectNode();
         whole.set("components", document.get("components"));
         whole.putArray("allOf").add(schema);
-        return FACTORY.getSchema(
-                whole,
-                SchemaValidatorsConfig.builder().nullableKeywordEnabled(true).build());
+        return REGISTRY.getSchema(whole);
     }
 }

@@ -2,13 +2,13 @@ package io.paddock.server.http.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
 import io.swagger.v3.parser.core.models.SwaggerParseResult;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class OpenApiTest {
     private final String document = OpenApi.document(new Routes().operations());
@@ -25,11 +25,11 @@ class OpenApiTest {
     void everyReplyWithABodyHasASchemaAndEveryReferenceATarget() throws IOException {
         JsonNode all = Contract.JSON.readTree(document);
 
-        assertThat(all.findValuesAsText("$ref"))
+        assertThat(all.findValuesAsString("$ref"))
                 .allMatch(target -> all.at(target.substring(1)).isObject());
         all.get("paths")
                 .findValues("responses")
-                .forEach(responses -> responses.fieldNames().forEachRemaining(status -> {
+                .forEach(responses -> responses.propertyNames().forEach(status -> {
                     if (status.matches("20[0-3]")) {
                         assertThat(responses.get(status).path("content"))
                                 .isNotEmpty()

@@ -2,8 +2,6 @@ package io.paddock.server.http.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.paddock.server.http.api.Parameter.Place;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Adds one slip at a time to a valid request for each row of {@link Routes}. The server must honour the slip's meaning, or
@@ -105,7 +105,7 @@ class RequestSlipsTest {
 
     @AfterEach
     void closeLease() throws Exception {
-        server.send("DELETE /leases", "", "Paddock-Lease", lease.get("lease").asText());
+        server.send("DELETE /leases", "", "Paddock-Lease", lease.get("lease").asString());
     }
 
     static Stream<String> operations() {
@@ -145,7 +145,7 @@ class RequestSlipsTest {
         String target = operation
                 .template()
                 .replace("{path}", "s/a")
-                .replace("{session}", lease.get("session").asText());
+                .replace("{session}", lease.get("session").asString());
         Request plain = new Request(operation.method(), target, "", "");
         String acl = "\"acl\": [{\"scheme\": \"world\", \"id\": \"anyone\", \"permissions\": \"rda\"}]";
         return switch (operation.name()) {
@@ -157,7 +157,7 @@ class RequestSlipsTest {
             case "runTransaction" -> plain.body("{\"steps\": [{\"set\": \"/s/a\", \"data\": \"x\", \"version\": 0}]}");
             case "importZnodes" -> plain.body("{\"steps\": [{\"create\": \"/s/b\", " + acl + "}]}");
             case "renewLease", "closeLease" ->
-                plain.header("Paddock-Lease: " + lease.get("lease").asText());
+                plain.header("Paddock-Lease: " + lease.get("lease").asString());
             case "readPastTree" -> plain.query("at=0s");
             case "putLimit" -> plain.body("{\"client\": \"digest:new\", \"rate\": 5, \"seconds\": 600}");
             case "deleteLimit" -> plain.query("client=digest:old");
@@ -216,7 +216,7 @@ class RequestSlipsTest {
 
     private String valueOf(Parameter parameter) {
         Map<Parameter, String> special = Map.of(
-                Parameter.LEASE, lease.get("lease").asText(),
+                Parameter.LEASE, lease.get("lease").asString(),
                 Parameter.IF_MATCH, "*",
                 Parameter.IF_NONE_MATCH, "*",
                 Parameter.ACL, "world:anyone:cdrwa");
@@ -295,7 +295,7 @@ class RequestSlipsTest {
     void aParameterThatTheModeWouldDropIsNamed(String name, String method, String query, String header)
             throws Exception {
         Request request = new Request(method, "/v1/znodes/s/a" + query, "", "")
-                .header(header.replace("LEASE", lease.get("lease").asText()));
+                .header(header.replace("LEASE", lease.get("lease").asString()));
         String before = state();
 
         Answer answer = send(request);
@@ -308,7 +308,7 @@ class RequestSlipsTest {
     @CsvSource({"ephemeral=true", "ttl=60000", "container=true"})
     void aPutThatHasCreatedAZnodeCanBeRepeated(String query) throws Exception {
         Request put = new Request("PUT", "/v1/znodes/s/new?" + query, "", "x")
-                .header("Paddock-Lease: " + lease.get("lease").asText())
+                .header("Paddock-Lease: " + lease.get("lease").asString())
                 .header("Paddock-Acl: auth::rw,world:anyone:r");
 
         assertThat(List.of(send(put).status(), send(put).status())).containsExactly(201, 200);
@@ -355,7 +355,7 @@ class RequestSlipsTest {
                             .readTree(server.send("GET " + path, "").body())
                             .get(fields.get(path)));
         }
-        String session = "GET /sessions/" + lease.get("session").asText();
+        String session = "GET /sessions/" + lease.get("session").asString();
         return all.put("lease", server.send(session, "").statusCode()).toString();
     }
 

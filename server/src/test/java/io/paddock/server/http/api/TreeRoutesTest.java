@@ -3,7 +3,6 @@ package io.paddock.server.http.api;
 import static io.paddock.server.http.api.ApiServer.compact;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.backupfile.BackupCheck;
 import io.paddock.backupfile.BackupReader;
 import io.paddock.backupfile.ReadingRules;
@@ -31,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Subtrees, ACLs, revisions, backups, health and load over real sockets, with one server for all tests. */
 @Tag("long")
@@ -73,7 +73,7 @@ class TreeRoutesTest {
     private static JsonNode awaitPast(String path) throws InterruptedException {
         JsonNode reply = get(path);
         while (reply.has("reading")) {
-            reply = get(path + "&reading=" + reply.get("reading").asText());
+            reply = get(path + "&reading=" + reply.get("reading").asString());
         }
         return reply;
     }
@@ -81,20 +81,20 @@ class TreeRoutesTest {
     @Test
     void thePastHasADeletedQueueWithItsAuthorAndItsLastNumber() throws Exception {
         server.send("PUT /znodes/gone", "old");
-        String past = "/past/gone?at=" + get("/znodes/gone").get("zxid").asText();
+        String past = "/past/gone?at=" + get("/znodes/gone").get("zxid").asString();
         server.send("POST /znodes/gone/n?sequential=true", "");
 
         server.send("DELETE /znodes/gone?recursive=true", "");
 
         JsonNode log = awaitPast("/log/gone?limit=3");
-        assertThat(log.findValuesAsText("operation")).containsExactly("create", "delete", "delete");
-        assertThat(log.findValuesAsText("user")).containsOnly("me");
+        assertThat(log.findValuesAsString("operation")).containsExactly("create", "delete", "delete");
+        assertThat(log.findValuesAsString("user")).containsOnly("me");
         assertThat(awaitPast(past).toString()).contains("\"data\":\"old\"", "\"nextSequence\":0");
         assertThat(awaitPast(past + "&forRestore=true").toString()).contains("\"nextSequence\":1");
-        assertThat(awaitPast("/past/gone?at=1d").get("error").asText()).isEqualTo("NoNode");
-        assertThat(awaitPast("/past/gone?at=0xffffffffffff").get("error").asText())
+        assertThat(awaitPast("/past/gone?at=1d").get("error").asString()).isEqualTo("NoNode");
+        assertThat(awaitPast("/past/gone?at=0xffffffffffff").get("error").asString())
                 .isEqualTo("OutOfReach");
-        assertThat(get("/past/gone").get("error").asText()).isEqualTo("BadArguments");
+        assertThat(get("/past/gone").get("error").asString()).isEqualTo("BadArguments");
     }
 
     @Test
@@ -104,14 +104,14 @@ class TreeRoutesTest {
         server.send("PUT /znodes/filtered/busy", "");
 
         for (String filter : List.of("operation=delete,restore", "author=bo", "contains=/DB&author=127.0.0.1")) {
-            assertThat(awaitPast("/log/filtered?limit=1&" + filter).findValuesAsText("operation"))
+            assertThat(awaitPast("/log/filtered?limit=1&" + filter).findValuesAsString("operation"))
                     .as(filter)
                     .containsExactly("delete");
         }
         assertThat(awaitPast("/log/filtered?operation=delete&author=me").get("changes"))
                 .isEmpty();
-        assertThat(get("/log?operation=rm").get("message").asText()).contains("create, set, setAcl, delete");
-        assertThat(get("/log?author=" + "x".repeat(257)).get("message").asText())
+        assertThat(get("/log?operation=rm").get("message").asString()).contains("create, set, setAcl, delete");
+        assertThat(get("/log?author=" + "x".repeat(257)).get("message").asString())
                 .contains("at most 256 bytes");
     }
 
@@ -125,9 +125,9 @@ class TreeRoutesTest {
         JsonNode own = get("/znodes/previewed?children=previews");
         JsonNode strangers = getAs("bob:other", "/znodes/previewed?children=previews");
 
-        assertThat(own.get("children").findValuesAsText("data")).containsExactly("x" + "é".repeat(99), "hunter2");
-        assertThat(own.findValuesAsText("public")).containsExactly("true", "true", "false");
-        assertThat(own.findValuesAsText("provisioned")).containsExactly("false", "true", "false");
+        assertThat(own.get("children").findValuesAsString("data")).containsExactly("x" + "é".repeat(99), "hunter2");
+        assertThat(own.findValuesAsString("public")).containsExactly("true", "true", "false");
+        assertThat(own.findValuesAsString("provisioned")).containsExactly("false", "true", "false");
         assertThat(strangers.at("/children/2")).hasToString("{\"name\":\"c-mine\",\"error\":\"NoAuth\"}");
     }
 
@@ -152,11 +152,11 @@ class TreeRoutesTest {
         assertThat(List.of(imported, copied))
                 .allSatisfy(reply -> assertThat(ApiServer.compact(reply)).contains("\"warnings\":[]"));
         JsonNode tree = get("/trees/full-copy");
-        assertThat(tree.findValuesAsText("data")).containsExactly("null", "", "");
-        assertThat(tree.findValuesAsText("kind")).containsExactly("persistent", "container", "ttl");
-        assertThat(tree.findValuesAsText("ttl")).containsExactly("3600000");
-        assertThat(tree.findValuesAsText("nextSequence")).containsExactly("1200", "0", "5");
-        assertThat(tree.findValuesAsText("permissions")).containsExactly("r", "cdrwa", "cdrwa");
+        assertThat(tree.findValues("data")).map(JsonNode::stringValue).containsExactly(null, "", "");
+        assertThat(tree.findValuesAsString("kind")).containsExactly("persistent", "container", "ttl");
+        assertThat(tree.findValuesAsString("ttl")).containsExactly("3600000");
+        assertThat(tree.findValuesAsString("nextSequence")).containsExactly("1200", "0", "5");
+        assertThat(tree.findValuesAsString("permissions")).containsExactly("r", "cdrwa", "cdrwa");
         assertThat(server.send("POST /znodes/full-copy/brief/job-?sequential=true", "")
                         .body())
                 .contains("job-0000000005");
@@ -240,15 +240,15 @@ class TreeRoutesTest {
 
         assertThat(compact(outdated)).contains("BadVersion", "\"step\":0");
         assertThat(reply.statusCode()).as(reply.body()).isEqualTo(200);
-        assertThat(get("/acls" + path).findValuesAsText("permissions")).containsExactly(permissions);
-        assertThat(get("/znodes" + path).get("data").asText()).isEqualTo("new");
+        assertThat(get("/acls" + path).findValuesAsString("permissions")).containsExactly(permissions);
+        assertThat(get("/znodes" + path).get("data").asString()).isEqualTo("new");
         Deadline.in(TIMEOUT)
                 .await(
                         "the new data is recorded",
                         () -> get("/revisions" + path)
-                                .findValuesAsText("change")
+                                .findValuesAsString("change")
                                 .contains("changed"));
-        List<String> changes = get("/revisions" + path).findValuesAsText("change");
+        List<String> changes = get("/revisions" + path).findValuesAsString("change");
         assertThat(changes.subList(changes.indexOf("changed"), changes.size()).contains("aclChanged"))
                 .as("the ACL precedes the data in %s", changes)
                 .isEqualTo(isProtecting);
@@ -285,11 +285,11 @@ class TreeRoutesTest {
 
         JsonNode tree = get("/trees/t/a");
 
-        assertThat(tree.get("znodes").findValuesAsText("path"))
+        assertThat(tree.get("znodes").findValuesAsString("path"))
                 .containsExactly("/t/a", "/t/a/b", "/t/a/b-", "/t/a/b/c");
         assertThat(tree.at("/znodes/3/stat")).isEqualTo(get("/znodes/t/a/b/c").get("stat"));
-        assertThat(tree.at("/znodes/3/data").asText()).isEqualTo("t/a/b/c");
-        assertThat(get("/trees/t/none").get("error").asText()).isEqualTo("NoNode");
+        assertThat(tree.at("/znodes/3/data").asString()).isEqualTo("t/a/b/c");
+        assertThat(get("/trees/t/none").get("error").asString()).isEqualTo("NoNode");
     }
 
     @Test
@@ -307,8 +307,8 @@ class TreeRoutesTest {
         do {
             JsonNode tree = get("/trees/bank");
             assertThat(tree.at("/znodes/1/stat/version")).isEqualTo(tree.at("/znodes/3/stat/version"));
-            assertThat(Long.decode(tree.at("/znodes/1/stat/mzxid").asText()))
-                    .isLessThanOrEqualTo(Long.decode(tree.get("zxid").asText()));
+            assertThat(Long.decode(tree.at("/znodes/1/stat/mzxid").asString()))
+                    .isLessThanOrEqualTo(Long.decode(tree.get("zxid").asString()));
         } while (!writer.isDone());
         writer.get();
     }
@@ -321,10 +321,11 @@ class TreeRoutesTest {
 
         JsonNode tree = getAs("you:x", "/trees/mixed");
 
-        assertThat(tree.get("znodes").findValuesAsText("path")).containsExactly("/mixed", "/mixed/closed");
-        assertThat(tree.at("/znodes/0/acl/0/id").asText()).isEqualTo("me:x");
+        assertThat(tree.get("znodes").findValuesAsString("path")).containsExactly("/mixed", "/mixed/closed");
+        assertThat(tree.at("/znodes/0/acl/0/id").asString()).isEqualTo("me:x");
         assertThat(tree.toString()).contains("NoAuth").doesNotContain("secret");
-        assertThat(getAs("you:x", "/trees/mixed/closed").get("error").asText()).isEqualTo("NoAuth");
+        assertThat(getAs("you:x", "/trees/mixed/closed").get("error").asString())
+                .isEqualTo("NoAuth");
     }
 
     @Test
@@ -356,7 +357,7 @@ class TreeRoutesTest {
             BackupCheck.run(backup, ZnodePath::isLegal, folder, znode -> paths.add(znode.path()));
         }
         assertThat(paths).contains("/", "/large/0", "/large/47");
-        assertThat(getAs("you:x", "/backups/current").get("message").asText()).contains("only operators");
+        assertThat(getAs("you:x", "/backups/current").get("message").asString()).contains("only operators");
     }
 
     @Test
@@ -367,10 +368,10 @@ class TreeRoutesTest {
 
         HttpResponse<String> tried = sendJson("PUT /acls/guarded?dryRun=true", acl);
         assertThat(compact(tried)).contains("\"granted\":\"\"").doesNotContain("\"pw\"");
-        assertThat(get("/acls/guarded").get("granted").asText()).isEqualTo("cdrwa");
+        assertThat(get("/acls/guarded").get("granted").asString()).isEqualTo("cdrwa");
 
         assertThat(sendJson("PUT /acls/guarded", acl).body()).isEqualTo(tried.body());
-        assertThat(getAs("you:pw", "/acls/guarded").get("granted").asText()).isEqualTo("ra");
+        assertThat(getAs("you:pw", "/acls/guarded").get("granted").asString()).isEqualTo("ra");
         assertThat(sendJson("PUT /acls/guarded", acl).statusCode()).isEqualTo(403);
         assertThat(sendJson("PUT /acls/guarded?dryRun=true", acl).statusCode()).isEqualTo(403);
     }
@@ -405,10 +406,10 @@ class TreeRoutesTest {
 
         List<String> found = new ArrayList<>();
         JsonNode page = get("/revisions/edited?limit=2");
-        found.addAll(page.findValuesAsText("data"));
+        found.addAll(page.findValuesAsString("data"));
         while (!page.get("next").isNull()) {
-            page = get("/revisions/edited?limit=2&after=" + page.get("next").asText());
-            found.addAll(page.findValuesAsText("data"));
+            page = get("/revisions/edited?limit=2&after=" + page.get("next").asString());
+            found.addAll(page.findValuesAsString("data"));
         }
         JsonNode ofStranger = getAs("you:x", "/revisions/edited");
         sendJson("PUT /acls/edited", "{'acl': [{'scheme': 'auth', 'permissions': 'cdrwa'}]}");
@@ -422,7 +423,7 @@ class TreeRoutesTest {
     void sessionsHaveTheAddressesOfTheirClients() throws Exception {
         get("/znodes/");
 
-        assertThat(get("/sessions").findValuesAsText("address")).contains("127.0.0.1");
+        assertThat(get("/sessions").findValuesAsString("address")).contains("127.0.0.1");
     }
 
     @Test
@@ -431,7 +432,7 @@ class TreeRoutesTest {
 
         assertThat(health.get("serving").asBoolean()).isTrue();
         assertThat(health.get("spareServers").asInt()).isZero();
-        assertThat(health.findValuesAsText("kind")).contains("backup-missing");
+        assertThat(health.findValuesAsString("kind")).contains("backup-missing");
     }
 
     @Test
@@ -441,7 +442,7 @@ class TreeRoutesTest {
             for (int i = 0; i < 20; i++) {
                 get("/znodes/vault/hidden-name");
             }
-            return get("/top").findValuesAsText("path").contains("/vault/hidden-name");
+            return get("/top").findValuesAsString("path").contains("/vault/hidden-name");
         });
 
         assertThat(getAs("you:x", "/top").toString()).contains("127.0.0.1").doesNotContain("hidden-name");

@@ -4,8 +4,6 @@ import static io.paddock.cluster.fault.FaultTrial.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
@@ -26,6 +24,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.zookeeper.KeeperException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The password in a copy of a data directory expires, while those who have logged in continue for a limited time. */
 final class CopiedSecretTest {
@@ -56,7 +56,7 @@ final class CopiedSecretTest {
             ensemble.awaitServing();
             String copied = login();
             try (OfficialClient client = connect(copied)) {
-                String lasting = USER + privileges(copied).get("password").asText();
+                String lasting = USER + privileges(copied).get("password").asString();
                 assertThat(isSuper(client)).isTrue();
 
                 soon().await(
@@ -69,7 +69,8 @@ final class CopiedSecretTest {
                 assertThat(privileges(copied).has("password")).isFalse();
                 assertThat(isSuper(client)).isTrue();
                 assertThat(privileges(lasting).get("super").asBoolean()).isTrue();
-                assertThat(USER + privileges(lasting).get("password").asText()).isEqualTo(lasting);
+                assertThat(USER + privileges(lasting).get("password").asString())
+                        .isEqualTo(lasting);
                 assertThat(privileges(login()).get("super").asBoolean()).isTrue();
             }
         }
@@ -104,7 +105,7 @@ final class CopiedSecretTest {
             ensemble.awaitServing();
             AtomicReference<String> lasting = new AtomicReference<>("");
             soon().await("a login", () -> {
-                lasting.set(USER + privileges(login()).path("password").asText());
+                lasting.set(USER + privileges(login()).path("password").asString());
                 return !USER.equals(lasting.get());
             });
 

@@ -6,8 +6,6 @@ import static io.paddock.cluster.access.GuardedServer.SECRET;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.access.Way.Seen;
 import io.paddock.cluster.tls.Certificates;
 import io.paddock.server.request.wire.FourLetterCommand;
@@ -37,6 +35,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Tries every way into a real server with every {@link Caller}, with {@code /} open and closed, and with and without
@@ -109,10 +109,10 @@ final class WaysInTest {
         JsonNode paths = new ObjectMapper()
                 .readTree(document.substring(document.indexOf("{\n")))
                 .get("paths");
-        paths.fieldNames()
-                .forEachRemaining(path -> paths.get(path)
-                        .fieldNames()
-                        .forEachRemaining(method -> ways.add("route " + method.toUpperCase(Locale.ROOT) + " " + path)));
+        paths.propertyNames()
+                .forEach(path -> paths.get(path)
+                        .propertyNames()
+                        .forEach(method -> ways.add("route " + method.toUpperCase(Locale.ROOT) + " " + path)));
         try (Stream<Path> files = Files.walk(SOURCES)) {
             files.filter(file -> file.toString().endsWith(".java")
                             && !file.getParent().endsWith("transport"))

@@ -2,8 +2,6 @@ package io.paddock.cluster.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.client.Clients;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
@@ -40,6 +38,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares the answers of the HTTP admin server with those of a real ZooKeeper 3.9.7. */
 @Tag("surface")
@@ -284,7 +284,7 @@ final class AdminServerTest {
                 .forEach(key -> assertThat(answer.has(key.replaceFirst("^zk_", "")))
                         .as(key)
                         .isTrue());
-        assertThat(answer.get("server_state").textValue()).isEqualTo("leader");
+        assertThat(answer.get("server_state").stringValue()).isEqualTo("leader");
         assertThat(answer.get("quorum_size").intValue()).isEqualTo(3);
     }
 
@@ -396,11 +396,11 @@ final class AdminServerTest {
                                             .size()
                                     == METRICS_PORTS.size());
 
-            List<String> expressions = prometheus.rules().findValuesAsText("query");
+            List<String> expressions = prometheus.rules().findValuesAsString("query");
             assertThat(expressions).hasSizeGreaterThan(10);
             JsonNode dashboard =
                     JSON.readTree(EXAMPLES.resolve("grafana-dashboard.json").toFile());
-            for (String query : dashboard.findValuesAsText("expr")) {
+            for (String query : dashboard.findValuesAsString("expr")) {
                 // Grafana leaves a variable empty if no series has its label.
                 expressions.add(query.replace("$job", Prometheus.JOB).replaceAll("\\$(namespace|release)", ""));
             }

@@ -5,7 +5,6 @@ import static io.paddock.cluster.admin.AdminEnsemble.json;
 import static io.paddock.cluster.admin.AdminEnsemble.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.time.Deadline;
@@ -23,6 +22,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** The AdminServer's commands on two voters and an observer, and their settings. */
 final class EnsembleCommandsTest {
@@ -33,7 +33,7 @@ final class EnsembleCommandsTest {
             ensemble.start();
             create(ensemble, "/saved");
             byte[] snapshot = ensemble.snapshot(3);
-            assertThat(json(200, ensemble.get(ensemble.leader(), "observers")).findValuesAsText("sid"))
+            assertThat(json(200, ensemble.get(ensemble.leader(), "observers")).findValuesAsString("sid"))
                     .containsExactly("3");
             create(ensemble, "/lost");
 
@@ -112,8 +112,7 @@ final class EnsembleCommandsTest {
 
             assertThat(before.get("synced_observers").asInt()).isEqualTo(1);
             assertThat(before.at("/observers/0/sid").asInt()).isEqualTo(3);
-            assertThat(before.at("/observers/0").fieldNames())
-                    .toIterable()
+            assertThat(before.at("/observers/0").propertyNames())
                     .containsOnly(
                             "remote_socket_address",
                             "sid",

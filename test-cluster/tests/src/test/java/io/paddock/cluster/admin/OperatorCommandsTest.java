@@ -8,7 +8,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.migration.ZooKeeperReleases;
@@ -49,6 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xerial.snappy.SnappyOutputStream;
+import tools.jackson.databind.JsonNode;
 
 /** Exchanges snapshots with a real ZooKeeper through the AdminServer, and compares statuses and metrics. */
 final class OperatorCommandsTest {
@@ -134,7 +134,7 @@ final class OperatorCommandsTest {
                     Files.createDirectories(fresh.server(1).dataFolder().resolve("version-2"));
             Files.write(
                     directory.resolve("snapshot."
-                            + json(200, paddock.get(1, "lsnp")).get("zxid").asText()),
+                            + json(200, paddock.get(1, "lsnp")).get("zxid").asString()),
                     first);
 
             fresh.start();
@@ -163,7 +163,7 @@ final class OperatorCommandsTest {
 
         JsonNode reply = json(200, paddock.post(1, "rest", file.toByteArray()).join());
 
-        assertThat(reply.fieldNames()).toIterable().containsExactly("last_zxid", "command", "error");
+        assertThat(reply.propertyNames()).containsExactly("last_zxid", "command", "error");
         assertThat(tree(paddock)).isEqualTo(tree(zookeeper));
         assertThat(transfers()).isEmptyDirectory();
     }

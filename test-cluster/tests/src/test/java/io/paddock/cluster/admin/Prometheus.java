@@ -1,7 +1,5 @@
 package io.paddock.cluster.admin;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.ensemble.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A real Prometheus that reads the metrics of some servers every second. {@code bin/check --long} unpacks it. */
 final class Prometheus implements AutoCloseable {

@@ -2,8 +2,6 @@ package io.paddock.cluster.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.client.ChildDialogue;
 import io.paddock.cluster.client.Clients;
 import io.paddock.cluster.ensemble.EnsembleSettings;
@@ -44,6 +42,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The shell, the HTTP API and the console name the same holders and waiters of real recipes. */
 final class LockRecipesTest {
@@ -154,7 +154,7 @@ final class LockRecipesTest {
 
             assertThat(states(shell.run("locks", path))).as(path).isEqualTo(EXPECTED.get(path));
             for (String field : List.of("path", "name", "holds", "session")) {
-                assertThat(ofApi.findValuesAsText(field)).isEqualTo(ofShell.findValuesAsText(field));
+                assertThat(ofApi.findValuesAsString(field)).isEqualTo(ofShell.findValuesAsString(field));
             }
         }
         assertThat(states(shell.run("locks", "/"))).hasSize(18);

@@ -1,6 +1,5 @@
 package io.paddock.cluster.copy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.copy.AwkwardTrees.Kept;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.zookeeper.ZooDefs;
+import tools.jackson.databind.ObjectMapper;
 
 /** Writes trees as other programs export them. Their files hold only a part of what a copy keeps. */
 enum ForeignFormat {

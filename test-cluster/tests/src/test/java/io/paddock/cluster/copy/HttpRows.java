@@ -2,9 +2,6 @@ package io.paddock.cluster.copy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,6 +13,9 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The operations of the HTTP API that copy subtrees. The name of a tool is that of its operation. */
 final class HttpRows {
@@ -76,7 +76,7 @@ final class HttpRows {
 
     /** Returns the names of all operations of the server. */
     List<String> operations() throws IOException, InterruptedException {
-        return send("GET", "openapi.json", "").findValuesAsText("operationId");
+        return send("GET", "openapi.json", "").findValuesAsString("operationId");
     }
 
     private void exportPast(String from, Path file) throws IOException, InterruptedException {
@@ -84,7 +84,7 @@ final class HttpRows {
         while (reply.has("reading")) {
             reply = send(
                     "GET",
-                    "past" + from + "?at=0s&reading=" + reply.get("reading").asText(),
+                    "past" + from + "?at=0s&reading=" + reply.get("reading").asString(),
                     "");
         }
         JSON.writeValue(file.toFile(), reply);
@@ -92,10 +92,10 @@ final class HttpRows {
 
     private void importTree(Path file, String to) throws IOException, InterruptedException {
         JsonNode tree = JSON.readTree(file.toFile());
-        int rootLength = tree.get("path").asText().length();
+        int rootLength = tree.get("path").asString().length();
         for (JsonNode znode : tree.get("znodes")) {
             ((ObjectNode) znode)
-                    .put("create", to + znode.get("path").asText().substring(rootLength))
+                    .put("create", to + znode.get("path").asString().substring(rootLength))
                     .remove(List.of("path", "stat"));
         }
         send("POST", "imports", JSON.writeValueAsString(Map.of("steps", tree.get("znodes"))));

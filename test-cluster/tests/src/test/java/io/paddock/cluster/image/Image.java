@@ -2,8 +2,6 @@ package io.paddock.cluster.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.client.Clients;
 import io.paddock.cluster.packages.SelfContainedPackages;
@@ -14,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The result of the Containerfile. {@code test-cluster/programs/image.sh} provides the base image and the first stage.
@@ -50,14 +50,14 @@ record Image(String layers, Map<String, List<String>> settings) {
                 .readTree(folder.resolve("image.json").toFile())
                 .at("/OCIv1/config");
         List<String> volumes = new ArrayList<>();
-        config.get("Volumes").fieldNames().forEachRemaining(volumes::add);
+        config.get("Volumes").propertyNames().forEach(volumes::add);
         return new Image(
                 Files.readString(folder.resolve("layers")).strip().substring("lowerdir=".length()),
                 Map.of(
                         "VOLUME",
                         volumes,
                         "WORKDIR",
-                        List.of(config.get("WorkingDir").asText()),
+                        List.of(config.get("WorkingDir").asString()),
                         "ENTRYPOINT",
                         words(config.get("Entrypoint")),
                         "CMD",
@@ -66,7 +66,7 @@ record Image(String layers, Map<String, List<String>> settings) {
 
     private static List<String> words(JsonNode array) {
         List<String> words = new ArrayList<>();
-        array.forEach(word -> words.add(word.asText()));
+        array.forEach(word -> words.add(word.asString()));
         return words;
     }
 

@@ -2,8 +2,6 @@ package io.paddock.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.client.ChildCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The program that installs the chart with one file of values, and runs the commands of {@code docs/operate/kubernetes.md}. It
@@ -70,7 +70,7 @@ final class DailyCommands {
         release.awaitPods(3, List.of());
 
         for (JsonNode identity : values.at("/operators/identities")) {
-            assertThat(exec("cat /conf/zoo.cfg")).contains(identity.asText());
+            assertThat(exec("cat /conf/zoo.cfg")).contains(identity.asString());
         }
     }
 
@@ -104,7 +104,7 @@ final class DailyCommands {
                 "pod 0 is ready again",
                 () -> release.get("pods/paddock-0")
                         .at("/status/conditions/0/status")
-                        .asText()
+                        .asString()
                         .equals("True"));
         exec("paddock-shell set /app restarted");
 
@@ -113,7 +113,7 @@ final class DailyCommands {
     }
 
     private void replaceVolume() throws IOException, InterruptedException {
-        String before = release.get("pods/paddock-0").at("/status/podIP").asText();
+        String before = release.get("pods/paddock-0").at("/status/podIP").asString();
         List<String> words = new ArrayList<>(List.of("delete", "--wait=false", "pvc/data-paddock-0"));
         if (values.at("/storage/logVolume/enabled").asBoolean()) {
             words.add("pvc/log-paddock-0");

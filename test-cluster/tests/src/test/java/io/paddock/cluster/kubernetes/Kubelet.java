@@ -1,6 +1,5 @@
 package io.paddock.cluster.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Stands in for the scheduler and the kubelet. Thread-safe.
@@ -65,11 +65,11 @@ final class Kubelet {
 
     private void poll() throws IOException, InterruptedException {
         for (JsonNode found : api.get("/api/v1/pods").path("items")) {
-            String uid = found.at("/metadata/uid").asText();
+            String uid = found.at("/metadata/uid").asString();
             if (!pods.containsKey(uid)) {
                 Pod pod = new Pod(this, api, found, folder);
                 pods.put(uid, pod);
-                spawn(found.at("/metadata/name").asText(), pod::run);
+                spawn(found.at("/metadata/name").asString(), pod::run);
             }
             pods.get(uid).follow(found);
         }
@@ -142,7 +142,7 @@ final class Kubelet {
 
     /** Returns the running pod for an object of the API server. */
     Pod podOf(JsonNode object) {
-        return Objects.requireNonNull(pods.get(object.at("/metadata/uid").asText()));
+        return Objects.requireNonNull(pods.get(object.at("/metadata/uid").asString()));
     }
 
     /** Ends all pods without warning. */
@@ -166,7 +166,7 @@ final class Kubelet {
 
     /** Returns the folder of the volume of a claim. */
     Path volumeOf(JsonNode claim) {
-        return folder.resolve("claims").resolve(claim.at("/metadata/uid").asText());
+        return folder.resolve("claims").resolve(claim.at("/metadata/uid").asString());
     }
 
     PodNetwork network() {

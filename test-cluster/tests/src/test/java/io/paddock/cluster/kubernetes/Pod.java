@@ -2,7 +2,6 @@ package io.paddock.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.time.Deadline;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Runs one pod from its creation to its deletion. Owned by its own thread; other threads may call all methods but {@link #run}. */
 final class Pod {
@@ -39,9 +39,9 @@ final class Pod {
         this.api = api;
         this.pod = pod;
         container = pod.at("/spec/containers/0");
-        name = pod.at("/metadata/name").asText();
-        uid = pod.at("/metadata/uid").asText();
-        path = "/api/v1/namespaces/" + pod.at("/metadata/namespace").asText() + "/pods/" + name;
+        name = pod.at("/metadata/name").asString();
+        uid = pod.at("/metadata/uid").asString();
+        path = "/api/v1/namespaces/" + pod.at("/metadata/namespace").asString() + "/pods/" + name;
         volumes = new PodVolumes(api, pod, folder.resolve("pods").resolve(uid), folder.resolve("claims"));
     }
 
@@ -179,7 +179,7 @@ final class Pod {
 
     private List<String> command() {
         List<String> command = new ArrayList<>(entrance);
-        container.get("command").forEach(word -> command.add(expand(word.asText(), variables())));
+        container.get("command").forEach(word -> command.add(expand(word.asString(), variables())));
         return command;
     }
 
@@ -187,10 +187,10 @@ final class Pod {
         Map<String, String> variables = new LinkedHashMap<>();
         for (JsonNode variable : container.path("env")) {
             boolean isName =
-                    variable.at("/valueFrom/fieldRef/fieldPath").asText().equals("metadata.name");
+                    variable.at("/valueFrom/fieldRef/fieldPath").asString().equals("metadata.name");
             variables.put(
-                    variable.get("name").asText(),
-                    isName ? name : expand(variable.get("value").asText(), variables));
+                    variable.get("name").asString(),
+                    isName ? name : expand(variable.get("value").asString(), variables));
         }
         return variables;
     }

@@ -1,6 +1,5 @@
 package io.paddock.cluster.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The network of the pods, their names and their services. Names and services follow the EndpointSlices of the real
@@ -65,14 +65,20 @@ final class PodNetwork {
         slices = List.copyOf(current);
         StringBuilder hosts = new StringBuilder("127.0.0.1 localhost\n");
         for (JsonNode slice : current) {
-            String namespace = slice.at("/metadata/namespace").asText();
+            String namespace = slice.at("/metadata/namespace").asString();
             for (JsonNode endpoint : slice.path("endpoints")) {
                 if (endpoint.has("hostname") && endpoint.at("/conditions/ready").asBoolean()) {
-                    String pod = endpoint.get("hostname").asText();
+                    String pod = endpoint.get("hostname").asString();
                     String name = pod + "." + serviceOf(slice);
                     hosts.append("%s %s.%s.svc.cluster.local %s.%s.svc.other.test %s %s\n"
                             .formatted(
-                                    endpoint.at("/addresses/0").asText(), name, namespace, name, namespace, name, pod));
+                                    endpoint.at("/addresses/0").asString(),
+                                    name,
+                                    namespace,
+                                    name,
+                                    namespace,
+                                    name,
+                                    pod));
                 }
             }
         }
@@ -95,7 +101,7 @@ final class PodNetwork {
             for (JsonNode endpoint : slice.path("endpoints")) {
                 if (serviceOf(slice).equals(service)
                         && endpoint.at("/conditions/" + condition).asBoolean()) {
-                    addresses.add(endpoint.at("/addresses/0").asText());
+                    addresses.add(endpoint.at("/addresses/0").asString());
                 }
             }
         }
@@ -103,6 +109,6 @@ final class PodNetwork {
     }
 
     private static String serviceOf(JsonNode slice) {
-        return slice.at("/metadata/labels").path("kubernetes.io/service-name").asText();
+        return slice.at("/metadata/labels").path("kubernetes.io/service-name").asString();
     }
 }

@@ -2,7 +2,6 @@ package io.paddock.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** The volumes of one pod, as folders. That of a claim lasts as long as the claim. Owned by the pod's thread. */
 final class PodVolumes {
@@ -49,7 +49,7 @@ final class PodVolumes {
                     folder, "unix:gid", pod.at("/spec/securityContext/fsGroup").asInt());
             Files.setAttribute(folder, "unix:mode", 02775);
             boolean isProjected = volume.has("configMap") || volume.has("secret");
-            sources.put(volume.get("name").asText(), (isProjected ? "ro:" : "rw:") + folder);
+            sources.put(volume.get("name").asString(), (isProjected ? "ro:" : "rw:") + folder);
         }
         refresh();
         List<String> mounts = new ArrayList<>();
@@ -57,8 +57,8 @@ final class PodVolumes {
             assertThat(mount.has("subPath"))
                     .as("a mount with subPath, which is never updated")
                     .isFalse();
-            mounts.add(sources.get(mount.get("name").asText()) + ":"
-                    + mount.get("mountPath").asText());
+            mounts.add(sources.get(mount.get("name").asString()) + ":"
+                    + mount.get("mountPath").asString());
         }
         return mounts;
     }
@@ -66,10 +66,10 @@ final class PodVolumes {
     private Path folderOf(JsonNode volume) throws InterruptedException {
         JsonNode claim = volume.at("/persistentVolumeClaim/claimName");
         return claim.isMissingNode()
-                ? own.resolve(volume.get("name").asText())
+                ? own.resolve(volume.get("name").asString())
                 : claims.resolve(object("persistentvolumeclaims", claim)
                         .at("/metadata/uid")
-                        .asText());
+                        .asString());
     }
 
     /** Writes the current contents of ConfigMaps and secrets. */
@@ -81,7 +81,7 @@ final class PodVolumes {
                         .properties()) {
                     replace(
                             folderOf(volume).resolve(entry.getKey()),
-                            entry.getValue().asText());
+                            entry.getValue().asString());
                 }
             } else if (volume.has("secret")) {
                 project(volume.get("secret"), folderOf(volume));
@@ -94,13 +94,13 @@ final class PodVolumes {
         Map<String, String> keys = new TreeMap<>();
         source.path("items")
                 .forEach(item ->
-                        keys.put(item.get("path").asText(), item.get("key").asText()));
+                        keys.put(item.get("path").asString(), item.get("key").asString()));
         if (keys.isEmpty()) {
-            data.fieldNames().forEachRemaining(key -> keys.put(key, key));
+            data.propertyNames().forEach(key -> keys.put(key, key));
         }
         for (Map.Entry<String, String> file : keys.entrySet()) {
             byte[] content =
-                    Base64.getDecoder().decode(data.get(file.getValue()).asText());
+                    Base64.getDecoder().decode(data.get(file.getValue()).asString());
             replace(folder.resolve(file.getKey()), new String(content, StandardCharsets.UTF_8));
         }
     }
@@ -115,6 +115,6 @@ final class PodVolumes {
 
     private JsonNode object(String kind, JsonNode name) throws InterruptedException {
         return api.get(
-                "/api/v1/namespaces/" + pod.at("/metadata/namespace").asText() + "/" + kind + "/" + name.asText());
+                "/api/v1/namespaces/" + pod.at("/metadata/namespace").asString() + "/" + kind + "/" + name.asString());
     }
 }

@@ -1,11 +1,11 @@
 package io.paddock.cluster.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.util.concurrent.TimeUnit;
+import tools.jackson.databind.JsonNode;
 
 /** One HTTP probe of a container, with the period, time-out and threshold of its specification. Owned by the pod's thread. */
 final class Probe {
@@ -18,14 +18,14 @@ final class Probe {
     /** @param kind such as {@code readinessProbe}; a container without that probe always passes it */
     Probe(JsonNode container, String kind, String host) {
         specification = container.path(kind);
-        String port = specification.at("/httpGet/port").asText();
+        String port = specification.at("/httpGet/port").asString();
         for (JsonNode declared : container.path("ports")) {
-            if (declared.path("name").asText().equals(port)) {
-                port = declared.get("containerPort").asText();
+            if (declared.path("name").asString().equals(port)) {
+                port = declared.get("containerPort").asString();
             }
         }
         address = URI.create("http://" + host + ":" + port
-                + specification.at("/httpGet/path").asText());
+                + specification.at("/httpGet/path").asString());
         hasSucceeded = specification.isMissingNode();
         dueNanos += TimeUnit.SECONDS.toNanos(
                 specification.path("initialDelaySeconds").asInt());

@@ -2,7 +2,6 @@ package io.paddock.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
+import tools.jackson.databind.JsonNode;
 
 /** A StatefulSet named {@code paddock} in a namespace that enforces the standard "restricted". Owned by one thread. */
 final class Release {
@@ -55,8 +55,8 @@ final class Release {
         get("pods")
                 .path("items")
                 .forEach(pod -> addresses.put(
-                        pod.at("/metadata/name").asText(),
-                        pod.at("/status/podIP").asText()));
+                        pod.at("/metadata/name").asString(),
+                        pod.at("/status/podIP").asString()));
         return addresses;
     }
 
@@ -81,11 +81,11 @@ final class Release {
             boolean isDone =
                     pods.size() == size && set.at("/metadata/generation").equals(set.at("/status/observedGeneration"));
             for (JsonNode pod : pods) {
-                isDone &= pod.at("/status/conditions/0/type").asText().equals("Ready")
-                        && pod.at("/status/conditions/0/status").asText().equals("True")
+                isDone &= pod.at("/status/conditions/0/type").asString().equals("Ready")
+                        && pod.at("/status/conditions/0/status").asString().equals("True")
                         && !pod.get("metadata").has("deletionTimestamp")
                         && pod.at("/metadata/labels/controller-revision-hash").equals(set.at("/status/updateRevision"))
-                        && !oldAddresses.contains(pod.at("/status/podIP").asText());
+                        && !oldAddresses.contains(pod.at("/status/podIP").asString());
             }
             return isDone;
         });

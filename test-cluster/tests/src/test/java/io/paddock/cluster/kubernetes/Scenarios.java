@@ -2,7 +2,6 @@ package io.paddock.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.KeeperException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The program that takes the chart through its life while a client writes, and prints a line for each scenario. It
@@ -57,7 +57,7 @@ final class Scenarios {
             Kubelet kubelet = new Kubelet(api, network, image, folder.resolve("node"));
             kubelet.start();
             System.out.println(
-                    "Kubernetes " + api.get("/version").get("gitVersion").asText()
+                    "Kubernetes " + api.get("/version").get("gitVersion").asString()
                             + ", PodSecurity restricted. The chart runs with TLS between its servers.");
             System.out.printf(LINE, "scenario", "time", "writes", "longest pause");
             Scenarios scenarios = new Scenarios(folder, api, kubelet);

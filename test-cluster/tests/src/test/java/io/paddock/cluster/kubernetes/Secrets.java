@@ -2,8 +2,6 @@ package io.paddock.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.paddock.cluster.tls.Certificates;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
@@ -14,6 +12,8 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
 import org.apache.zookeeper.KeeperException;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The secrets of the chart under test, and checks that its servers use them. Owned by one thread. */
 final class Secrets {

@@ -2,8 +2,6 @@ package io.paddock.cluster.packages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.client.Clients;
 import io.paddock.cluster.ensemble.ReleasedBuild;
@@ -24,6 +22,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The packages describe all that they contain, and contain all that they describe. */
 @Tag("surface")
@@ -51,7 +51,7 @@ final class NoticesInPackagesTest {
         assertThat(jars).hasSizeGreaterThan(30).noneMatch(jar -> jar.toString().contains("boringssl"));
         for (Path jar : jars) {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
-            assertThat(bill.findValuesAsText("content"))
+            assertThat(bill.findValuesAsString("content"))
                     .as("%s", jar)
                     .contains(HexFormat.of().formatHex(digest));
             if (!jar.getFileName().toString().startsWith("paddock-")) {

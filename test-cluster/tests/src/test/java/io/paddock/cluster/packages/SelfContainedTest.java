@@ -3,8 +3,6 @@ package io.paddock.cluster.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.client.Clients;
 import io.paddock.cluster.ensemble.FreePorts;
@@ -40,6 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * The packages with their own Java, used by {@code nobody} in a read-only directory while the machine's Javas are hidden.
@@ -423,7 +423,7 @@ final class SelfContainedTest {
         String index = Files.readString(home.resolve("notices/THIRD-PARTY.txt"));
 
         assertThat(List.of(Files.size(archive), Files.size(debianPackage))).allMatch(bytes -> bytes <= 80_000_000);
-        assertThat(bill.findValuesAsText("purl")).anyMatch(url -> url.startsWith("pkg:generic/openjdk@25"));
+        assertThat(bill.findValuesAsString("purl")).anyMatch(url -> url.startsWith("pkg:generic/openjdk@25"));
         assertThat(index).contains("\nruntime (OpenJDK 25", "see       openjdk/java.base/ASSEMBLY_EXCEPTION");
         assertThat(Pattern.compile("(?m)^  see +(.*)").matcher(index).results())
                 .allSatisfy(text -> assertThat(home.resolve("notices").resolve(text.group(1)))
@@ -433,7 +433,7 @@ final class SelfContainedTest {
                             file.getParent().endsWith("lib") && file.toString().endsWith(".jar"))
                     .toList()) {
                 byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
-                assertThat(bill.findValuesAsText("content"))
+                assertThat(bill.findValuesAsString("content"))
                         .as("%s", jar)
                         .contains(HexFormat.of().formatHex(digest));
                 try (ZipFile zip = new ZipFile(jar.toFile())) {

@@ -3,7 +3,6 @@ package io.paddock.cluster.past;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.paddock.acl.DigestIds;
 import io.paddock.backupfile.SavedStat;
 import io.paddock.backupfile.SavedZnode;
@@ -40,6 +39,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Compares the past of real servers with {@link NaivePast}. {@code -Dpaddock.past.samples=N} tries more zxids of each phase. */
 final class PastModelTest {
@@ -194,7 +194,7 @@ final class PastModelTest {
                         .findFirst()
                         .orElseThrow())
                 .get("zxid")
-                .asText());
+                .asString());
         model.restore(saved, zxid);
         phases.add(List.of(zxid - 1, zxid));
     }

@@ -2,9 +2,6 @@ package io.paddock.cluster.bench.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.paddock.cluster.bench.measure.Facts;
 import io.paddock.cluster.bench.measure.Figures;
 import io.paddock.cluster.bench.measure.Metric;
@@ -23,6 +20,10 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 @Tag("release")
 final class ReportTest {
@@ -156,11 +157,11 @@ final class ReportTest {
         assertThat(lines.get(1)).containsSubsequence("0.50x", "2.00x");
     }
 
-    private static List<String> fieldsOf(String json) throws IOException {
+    private static List<String> fieldsOf(String json) {
         List<String> fields = new ArrayList<>();
-        try (JsonParser parser = new JsonFactory().createParser(json)) {
+        try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), json)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.FIELD_NAME) {
+                if (token == JsonToken.PROPERTY_NAME) {
                     fields.add(parser.currentName());
                 }
             }
