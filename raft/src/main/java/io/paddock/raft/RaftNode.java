@@ -465,6 +465,11 @@ public final class RaftNode implements AutoCloseable {
         return parsedMembers.of(division().getRaftConf());
     }
 
+    /** Returns the last term whose leader's process has ended, as far as this server has seen that, or -1. */
+    public long endedLeaderTerm() {
+        return run.lostLeader().endedTerm();
+    }
+
     /** Elections that this server began because it knew its leader to be gone. */
     int promptElections() {
         return run.lostLeader().elections();

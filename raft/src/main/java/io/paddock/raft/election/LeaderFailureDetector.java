@@ -66,6 +66,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     private final AtomicBoolean isAsking = new AtomicBoolean();
     private final AtomicInteger elections = new AtomicInteger();
     private final AtomicInteger refusals = new AtomicInteger();
+    private volatile long endedTerm = -1;
     private volatile boolean isClosed;
 
     /** Work of one of the threads. */
@@ -117,6 +118,19 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
     /** Returns how many requests of other servers it has refused. */
     public int refusals() {
         return refusals.get();
+    }
+
+    /** Returns the last term whose leader has closed its connection to this server and refused another, or -1. */
+    public long endedTerm() {
+        return endedTerm;
+    }
+
+    private boolean hasEnded(RaftPeerId leader, View view) throws IOException {
+        boolean isRefused = rpc.isRefusedBy(leader);
+        if (isRefused) {
+            endedTerm = view.term();
+        }
+        return isRefused;
     }
 
     @Override
@@ -181,7 +195,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
                 return;
             }
             if (mayClaim()
-                    && rpc.isRefusedBy(leader)
+                    && hasEnded(leader, view.get())
                     && hasSupport(view.get())
                     && !rpc.isConnected(leader)
                     && stand(view.get())) {
@@ -361,7 +375,7 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         if (rpc.isConnected(leader)) {
             return Optional.of("server " + leader + " is connected");
         }
-        return rpc.isRefusedBy(leader)
+        return hasEnded(leader, view)
                 ? Optional.empty()
                 : Optional.of("server " + leader + " does not refuse connections");
     }

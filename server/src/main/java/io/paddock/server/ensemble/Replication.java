@@ -55,6 +55,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -69,6 +70,7 @@ public final class Replication {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
     private static final int TRANSFER_TIMEOUT_S = 3;
+    private static final int NOTICE_TIMEOUT_MS = 500;
 
     private final Membership membership;
     private final PublishedState published;
@@ -510,14 +512,24 @@ public final class Replication {
         if (!raft.isRunning()) {
             return;
         }
+        Future<?> notice = leases.stopping();
         try {
             if (raft.resign().toCompletableFuture().get(TRANSFER_TIMEOUT_S, TimeUnit.SECONDS)) {
                 LOG.info("transferred the leadership to another server");
+                awaitNotice(notice);
             }
         } catch (ExecutionException | TimeoutException failed) {
             LOG.warn("could not transfer the leadership; the other servers will elect a leader", failed);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void awaitNotice(Future<?> notice) throws ExecutionException, InterruptedException {
+        try {
+            notice.get(NOTICE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
+            LOG.info("the new leader has not heard that this server stops; it may delay expiries by syncLimit");
         }
     }
 

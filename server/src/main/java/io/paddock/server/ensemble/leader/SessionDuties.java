@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.leader;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
+import io.paddock.server.ensemble.lease.FormerLeaders;
 import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.ensemble.lease.SessionClock;
 import io.paddock.server.metrics.Counter;
@@ -64,7 +65,8 @@ public final class SessionDuties implements EntryApplier.SessionListener {
         this.published = published;
         this.batcher = batcher;
         this.self = self;
-        this.tenure = new Tenure(new SessionClock(0, rule, rule::tickMs, nowMs()));
+        this.tenure = new Tenure(
+                new SessionClock(0, rule, rule::tickMs, new FormerLeaders(self.server(), rule, rule::tickMs), nowMs()));
     }
 
     /** This server has become the leader of the clock's term. */

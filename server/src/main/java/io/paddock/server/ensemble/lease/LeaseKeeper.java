@@ -9,11 +9,14 @@ import io.paddock.server.ensemble.protocol.LeaseRequest.Silence;
 import io.paddock.server.ensemble.protocol.SessionReport;
 import io.paddock.server.ensemble.protocol.SessionReport.Heard;
 import io.paddock.session.Session;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -38,7 +41,10 @@ public final class LeaseKeeper implements ClientLease {
     private final ServerLease lease = new ServerLease();
     private final SessionSilences silences;
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+    private final FormerLeaders formerLeaders;
+    private final CompletableFuture<Void> successorKnows = new CompletableFuture<>();
     private volatile SessionClock clock;
+    private volatile boolean isStopping;
 
     private long sentMs = Long.MIN_VALUE;
     private long foundMs;
@@ -91,13 +97,21 @@ public final class LeaseKeeper implements ClientLease {
         this.raft = raft;
         this.host = host;
         silences = new SessionSilences(rule);
-        clock = new SessionClock(-1, rule, host::longestTickMs, nowMs());
+        formerLeaders = new FormerLeaders(self, rule, host::longestTickMs);
+        clock = new SessionClock(-1, rule, host::longestTickMs, formerLeaders, nowMs());
     }
 
     /** Called when this server has become the leader of {@code term}. Returns the clock that gets the reports. */
     public SessionClock startLeading(long term) {
-        clock = new SessionClock(term, rule, host::longestTickMs, nowMs());
+        formerLeaders.startLeading(lease.startMs(), raft.endedLeaderTerm(), nowMs());
+        clock = new SessionClock(term, rule, host::longestTickMs, formerLeaders, nowMs());
         return clock;
+    }
+
+    /** Called before this server stops, so that its successor as the leader need not wait for it. Completes when that knows. */
+    public Future<?> stopping() {
+        isStopping = true;
+        return successorKnows;
     }
 
     /** Called on each server when a session was created. */
@@ -176,9 +190,12 @@ public final class LeaseKeeper implements ClientLease {
         // A request before the first grant of a term covers no time, so the ages can wait.
         OptionalLong acknowledgedMs = lease.acknowledgedMs(term);
         boolean leads = raft.isLeaderReady();
-        List<Silence> ages = List.of();
+        List<Silence> ages = new ArrayList<>();
         if (leads || acknowledgedMs.isPresent()) {
-            ages = silences.report(term, acknowledgedMs.orElse(Long.MIN_VALUE), sentMs);
+            ages.addAll(silences.report(term, acknowledgedMs.orElse(Long.MIN_VALUE), sentMs));
+        }
+        if (!leads) {
+            ages.addAll(follow(term, acknowledgedMs.isPresent()));
         }
         SessionReport report = lease.report(term, heard, sentMs);
         // A Raft that restarts may already be in a later term than the one that was closed.
@@ -193,6 +210,22 @@ public final class LeaseKeeper implements ClientLease {
             OptionalLong coveredMs = acknowledgedMs.isPresent() ? lease.leaderTimeAt(beganMs) : OptionalLong.empty();
             host.request(new LeaseRequest(report, firstConnection, sentMs, coveredMs, ages));
         }
+    }
+
+    /** Returns what the leader of this term has yet to learn about former leaders. */
+    private List<Silence> follow(long term, boolean isAcknowledged) {
+        raft.leader().stream()
+                .filter(leader -> leader != self)
+                .forEach(leader -> formerLeaders.follows(leader, term, sentMs));
+        // A leader that has just been deposed may have acknowledged its own request.
+        if (isAcknowledged && term > clock.term()) {
+            formerLeaders.handedOver();
+        }
+        List<Silence> news = new ArrayList<>(term > clock.term() ? formerLeaders.handover(sentMs) : List.of());
+        if (isStopping || !lease.hasStarted()) {
+            news.add(formerLeaders.endOfProcess());
+        }
+        return news;
     }
 
     private void noteSilences(List<Heard> heard, OptionalLong stoppedNanos, long term) {
@@ -231,9 +264,13 @@ public final class LeaseKeeper implements ClientLease {
             return Optional.empty();
         }
         // The ages come first: the report may prove a silence that they excuse.
-        current.silent(server, request.firstConnection(), request.silences(), nowMs());
+        List<Silence> ofClients =
+                request.silences().stream().filter(one -> !one.isOfServer()).toList();
+        current.silent(server, request.firstConnection(), ofClients, nowMs());
         long nowMs = nowMs();
         current.reported(server, request.firstConnection(), request.report().sessions(), request.coveredMs(), nowMs);
+        // This comes last, because it may release all sessions that have waited for this server.
+        current.reached(server, request.silences(), nowMs);
         if (server != self && current.mayBeDue(nowMs)) {
             host.expiriesMayBeDue();
         }
@@ -245,6 +282,9 @@ public final class LeaseKeeper implements ClientLease {
     /** Takes the leader's answer to a request. */
     public void granted(LeaseGrant grant) {
         lease.renew(grant, nowMs());
+        if (isStopping && grant.term() > clock.term()) {
+            successorKnows.complete(null);
+        }
         noteApplied();
     }
 

@@ -24,7 +24,8 @@ import java.util.function.LongSupplier;
  * are applied. That also excludes the time in which the leader's process was suspended. The servers report only the silence
  * that they have not caused, see {@link io.paddock.server.request.ClientSilence}.
  *
- * <p>A new leader starts each session from its full timeout, until its server reports its {@link SessionSilences age}.
+ * <p>A new leader starts each session from its full timeout, until its server reports its {@link SessionSilences age}. The
+ * absence of {@link FormerLeaders} can delay an expiry further.
  *
  * <p>Thread-safe. The time is an argument, in ms of a monotonic clock.
  */
@@ -36,6 +37,7 @@ public final class SessionClock {
     private final long term;
     private final LeaseRule rule;
     private final LongSupplier longestTickMs;
+    private final FormerLeaders formerLeaders;
     private final long startMs;
 
     @GuardedBy("this")
@@ -87,6 +89,9 @@ public final class SessionClock {
         /** Whether a later start of the owner's server has reported the age, so that the owner need not. */
         private boolean isOrphan;
 
+        /** Whether the client has had its time to reconnect, or had missed a ping before this term. A sign of life resets it. */
+        private boolean isGivenUp;
+
         Activity(long heardMs, Session session, List<Owner> others) {
             this.heardMs = heardMs;
             this.timeoutMs = session.timeoutMs();
@@ -118,7 +123,9 @@ public final class SessionClock {
      *
      * @param longestTickMs the longest tick of any server
      */
-    public SessionClock(long term, LeaseRule rule, LongSupplier longestTickMs, long nowMs) {
+    public SessionClock(
+            long term, LeaseRule rule, LongSupplier longestTickMs, FormerLeaders formerLeaders, long nowMs) {
+        this.formerLeaders = formerLeaders;
         this.term = term;
         this.rule = rule;
         this.longestTickMs = longestTickMs;
@@ -145,6 +152,7 @@ public final class SessionClock {
                     Math.max(activity.heardMs, nowMs + (hasMoved ? slowest().stepMs() : 0));
             activity.isPresumed = false;
             activity.isOrphan = false;
+            activity.isGivenUp = false;
             activity.mayBeAt(activity.owner);
             activity.owner = session.owner();
             activity.timeoutMs = session.timeoutMs();
@@ -169,6 +177,7 @@ public final class SessionClock {
                 continue;
             }
             activity.isPresumed = false;
+            activity.isGivenUp = false;
             activity.heardMs = Math.max(activity.heardMs, nowMs);
             if (activity.owner.server() == server && activity.owner.connection() == session.owner()) {
                 activity.others = List.of();
@@ -223,6 +232,7 @@ public final class SessionClock {
         if (replacesPresumption) {
             activity.heardMs = Math.max(sinceMs, startMs + slowest().stepMs() - activity.timeoutMs);
             activity.isOrphan = isOrphan;
+            activity.isGivenUp = startMs - sinceMs > activity.timeoutMs / 2;
             activity.others = List.of();
         } else {
             activity.heardMs = Math.max(activity.heardMs, Math.min(sinceMs, age.arrivedMs()));
@@ -232,6 +242,27 @@ public final class SessionClock {
         }
         activity.isPresumed = false;
         dueMs = Math.min(dueMs, activity.heardMs + activity.timeoutMs);
+    }
+
+    /**
+     * Records that a server has reported, which ends the wait for it if it is a former leader.
+     *
+     * <p>ZooKeeper's leader would have gone on serving the clients that were cut off with it. Here they may have lost their
+     * connections, so they get their timeout again. That happens once, and only if they had missed no ping before.
+     */
+    synchronized void reached(int server, List<Silence> silences, long nowMs) {
+        OptionalLong absentMs = formerLeaders.reported(server, silences, nowMs);
+        if (absentMs.isEmpty()) {
+            return;
+        }
+        for (Activity activity : sessions.values()) {
+            boolean mayBeDisconnected = nowMs - absentMs.getAsLong() > rule.lapseMs(activity.timeoutMs);
+            boolean hadPinged = absentMs.getAsLong() - activity.heardMs <= activity.timeoutMs / 2;
+            if (mayBeDisconnected && hadPinged && !activity.isGivenUp) {
+                activity.heardMs = Math.max(activity.heardMs, nowMs);
+                activity.isGivenUp = true;
+            }
+        }
     }
 
     private LeaseRule slowest() {
@@ -282,7 +313,12 @@ public final class SessionClock {
     /** Returns how long a client may remain silent. This is its full timeout if nothing is recorded. */
     public synchronized long remainingMs(Session session, long nowMs) {
         Activity activity = sessions.get(session.id());
-        return session.timeoutMs() - (activity == null ? 0 : Math.max(0, nowMs - activity.heardMs));
+        if (activity == null) {
+            return session.timeoutMs();
+        }
+        // A former leader that has reported within a step is not absent.
+        long sinceMs = Math.max(activity.heardMs, formerLeaders.restartMs(nowMs - rule.stepMs()));
+        return session.timeoutMs() - Math.max(0, nowMs - sinceMs);
     }
 
     /** Returns whether a session may be silent for its timeout, so that the time or a report may let it expire. */
@@ -353,10 +389,13 @@ public final class SessionClock {
 
     @GuardedBy("this")
     private boolean isGoneEverywhere(Session session, Activity activity, LeaseRule slowest, long nowMs) {
-        boolean isGone =
-                activity.isOrphan || isGoneAt(session.owner(), activity.heardMs, session.timeoutMs(), slowest, nowMs);
+        long sinceMs = Math.max(activity.heardMs, formerLeaders.restartMs(activity.heardMs + session.timeoutMs()));
+        // A restart may itself end while another former leader is absent.
+        sinceMs = Math.max(sinceMs, formerLeaders.restartMs(sinceMs + session.timeoutMs()));
+        boolean isGone = nowMs > sinceMs + session.timeoutMs()
+                && (activity.isOrphan || isGoneAt(session.owner(), sinceMs, session.timeoutMs(), slowest, nowMs));
         for (Owner other : activity.others) {
-            isGone &= isGoneAt(other, activity.heardMs, session.timeoutMs(), slowest, nowMs);
+            isGone &= isGoneAt(other, sinceMs, session.timeoutMs(), slowest, nowMs);
         }
         return isGone;
     }

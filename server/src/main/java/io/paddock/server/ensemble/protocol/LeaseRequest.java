@@ -11,7 +11,7 @@ import java.util.OptionalLong;
  * @param sentMs by the sender's monotonic clock
  * @param coveredMs a time of the leader's clock before which the sender has heard from no other session. Empty before its
  *     first grant in the term
- * @param silences empty before that grant too
+ * @param silences those of clients only after that grant
  */
 public record LeaseRequest(
         SessionReport report, long firstConnection, long sentMs, OptionalLong coveredMs, List<Silence> silences) {
@@ -26,10 +26,23 @@ public record LeaseRequest(
     }
 
     /**
-     * For how long a client has been silent.
+     * For how long a client has been silent, or a former leader.
      *
      * @param owner the number of its connection
      * @param ageMs without the time in which the sender could not have heard it. Negative while its clock has not started
      */
-    public record Silence(long sessionId, long owner, long ageMs) {}
+    public record Silence(long sessionId, long owner, long ageMs) {
+        /** No session has this id, so a leader of 0.7.0 skips such a silence. */
+        private static final long NO_SESSION = 0;
+
+        /** Returns the silence of a server, whose id is the owner. A server names itself if its process is new or ends. */
+        public static Silence ofServer(int server, long ageMs) {
+            return new Silence(NO_SESSION, server, ageMs);
+        }
+
+        /** Returns whether it is that of a server. */
+        public boolean isOfServer() {
+            return sessionId == NO_SESSION;
+        }
+    }
 }

@@ -18,6 +18,7 @@ import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Cost;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.config.ZnodeSettings;
+import io.paddock.server.ensemble.lease.FormerLeaders;
 import io.paddock.server.ensemble.lease.LeaseRule;
 import io.paddock.server.ensemble.lease.SessionClock;
 import io.paddock.server.metrics.Counter;
@@ -335,7 +336,7 @@ final class EndOfTermTest {
     private void lead() {
         raftTerm++;
         servedMs = nowMs;
-        sessionClock = new SessionClock(raftTerm, RULE, RULE::tickMs, nowMs);
+        sessionClock = new SessionClock(raftTerm, RULE, RULE::tickMs, new FormerLeaders(1, RULE, RULE::tickMs), nowMs);
         sessions.startLeading(sessionClock);
         unused.startLeading(raftTerm);
         batcher.lead(raftTerm);

@@ -27,7 +27,8 @@ final class SessionClockTest {
     private static final Owner SECOND = new Owner(2, 101);
 
     private long longestTickMs = RULE.tickMs();
-    private SessionClock clock = new SessionClock(1, RULE, () -> longestTickMs, 0);
+    private final FormerLeaders formerLeaders = new FormerLeaders(3, RULE, RULE::tickMs);
+    private SessionClock clock = new SessionClock(1, RULE, () -> longestTickMs, formerLeaders, 0);
     private long servedMs;
     private final Map<Long, Session> sessions = new TreeMap<>();
 
@@ -160,6 +161,44 @@ final class SessionClockTest {
         assertThat(expired(11_000)).isEmpty();
         report(FIRST, 11_001, false);
         assertThat(expired(11_001)).hasSize(1);
+    }
+
+    @Test
+    void aSessionThatFallsSilentWithTheLeaderGetsItsTimeoutAfterSyncLimit() {
+        succeedServer2(7_000);
+        silent(FIRST, 3_000, 9_100);
+
+        report(FIRST, 23_000, false);
+        assertThat(expired(23_000)).isEmpty();
+        report(FIRST, 23_001, false);
+        assertThat(expired(23_001)).hasSize(1);
+    }
+
+    @Test
+    void theReturnOfTheFormerLeaderReleasesASessionThatWasSilentBefore() {
+        succeedServer2(7_000);
+        silent(FIRST, 3_000, 9_100);
+        report(FIRST, 12_000, false);
+        assertThat(expired(12_000)).isEmpty();
+
+        clock.reached(2, List.of(), 12_000);
+
+        assertThat(expired(12_000)).hasSize(1);
+    }
+
+    @Test
+    void aClientThatWasCutOffWithTheLeaderGetsTimeToReconnectOnce() {
+        succeedServer2(7_000);
+        silent(FIRST, 2_500, 10_000);
+        assertThat(expired(13_000)).isEmpty();
+
+        clock.reached(2, List.of(), 13_000);
+        report(FIRST, 17_000, false);
+        assertThat(expired(17_000)).isEmpty();
+
+        clock.reached(2, List.of(), 17_001);
+        report(FIRST, 17_001, false);
+        assertThat(expired(17_001)).hasSize(1);
     }
 
     @Test
@@ -342,8 +381,16 @@ final class SessionClockTest {
         clock.silent(at.server(), 100, List.of(new Silence(ID, at.connection(), ageMs)), nowMs);
     }
 
+    /** Leads from 9 s. */
+    private void succeedServer2(long leaseMs) {
+        formerLeaders.follows(2, 1, leaseMs);
+        formerLeaders.startLeading(leaseMs, -1, 9_000);
+        lead(RULE, 9_000);
+        assertThat(expired(9_000)).isEmpty();
+    }
+
     private void lead(LeaseRule rule, long nowMs) {
-        clock = new SessionClock(2, rule, rule::tickMs, nowMs);
+        clock = new SessionClock(2, rule, rule::tickMs, formerLeaders, nowMs);
         servedMs = nowMs;
     }
 

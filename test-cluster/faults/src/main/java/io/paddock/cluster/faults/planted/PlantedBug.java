@@ -145,9 +145,8 @@ public enum PlantedBug {
                     "new Activity(nowMs, session, List.of(UNKNOWN))",
                     "new Activity(nowMs - 50_000, session, List.of())"),
             new Edit(
-                    Paths.SERVER + "ensemble/lease/SessionClock.java",
-                    "startMs = nowMs;",
-                    "startMs = nowMs - 50_000;")),
+                    Paths.SERVER + "ensemble/lease/SessionClock.java", "startMs = nowMs;", "startMs = nowMs - 50_000;"),
+            new Edit(Paths.SERVER + "ensemble/lease/FormerLeaders.java", "server.getValue() < endMs", "false")),
     EXPIRY_BY_DATE(
             "sessions expire early or late when the leader's clock jumps",
             "clock",

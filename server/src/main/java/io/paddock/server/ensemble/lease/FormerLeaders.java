@@ -1,0 +1,180 @@
+package io.paddock.server.ensemble.lease;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.server.ensemble.protocol.LeaseRequest.Silence;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Decides when the loss of a leader gives every session a new timeout.
+ *
+ * <p>The outage that takes a leader away may also silence clients, as when a host or a zone fails. ZooKeeper expires nothing
+ * without its leader, elects another after {@code syncLimit}, and then restarts all timeouts. Paddock elects much sooner, and
+ * cannot know yet whether the outage is only a hiccup, which must not restart them. So a leader watches the servers that have
+ * led before it:
+ *
+ * <ul>
+ *   <li>A session expires only if each of them has reported after the end of its timeout.
+ *   <li>If one stays absent for {@code syncLimit}, or its process ends, all timeouts restart once.
+ *   <li>One that has reported steadily for {@code syncLimit} is an ordinary follower again.
+ * </ul>
+ *
+ * <p>Only a leader gets reports, so it passes this knowledge to its successor. The successor expires nothing before that, because
+ * it watches the sender. All this only delays expiries, so it cannot shorten the margin of a lock.
+ *
+ * <p>Thread-safe. The time is an argument, in ms of a monotonic clock.
+ */
+public final class FormerLeaders {
+    /** Stands for the last former leader whose absence has restarted the timeouts. It never reports. */
+    private static final int GONE = -1;
+
+    private final int self;
+    private final LeaseRule rule;
+    private final LongSupplier longestTickMs;
+
+    /** When each watched server was last heard. After this server's term, it waits here for the successor. */
+    @GuardedBy("this")
+    private final Map<Integer, Long> watched = new TreeMap<>();
+
+    /** The reports of each server in the last term that this server has led. */
+    @GuardedBy("this")
+    private final Map<Integer, Reports> reports = new HashMap<>();
+
+    @GuardedBy("this")
+    private Optional<Predecessor> predecessor = Optional.empty();
+
+    /** @param steadyMs when the reports began that have followed each other without a gap until {@code lastMs} */
+    private record Reports(long firstMs, long steadyMs, long lastMs) {}
+
+    private record Predecessor(int server, long term, long heardMs) {}
+
+    /** @param longestTickMs the longest tick of any server */
+    public FormerLeaders(int self, LeaseRule rule, LongSupplier longestTickMs) {
+        this.self = self;
+        this.rule = rule;
+        this.longestTickMs = longestTickMs;
+    }
+
+    /** Records that this server follows another one. */
+    synchronized void follows(int leader, long term, long nowMs) {
+        // An election timeout is shorter than a step, and so is the time between two calls.
+        predecessor = Optional.of(new Predecessor(leader, term, nowMs - 2 * rule.stepMs()));
+    }
+
+    /**
+     * Records that this server has become the leader.
+     *
+     * @param leaseMs the start of its last lease
+     * @param endedTerm the last term whose leader's process is known to have ended
+     */
+    synchronized void startLeading(long leaseMs, long endedTerm, long nowMs) {
+        reports.clear();
+        predecessor.ifPresent(former -> {
+            if (former.term() <= endedTerm) {
+                ended(former.server(), nowMs);
+            } else {
+                watch(former.server(), Math.max(leaseMs, former.heardMs()));
+            }
+        });
+        predecessor = Optional.empty();
+    }
+
+    /** Returns what the leader must learn from this server, until {@link #handedOver}. */
+    synchronized List<Silence> handover(long nowMs) {
+        return watched.entrySet().stream()
+                .map(server -> Silence.ofServer(server.getKey(), nowMs - server.getValue()))
+                .toList();
+    }
+
+    /** Returns the notice that this server's process is new, or about to end. */
+    Silence endOfProcess() {
+        return Silence.ofServer(self, 0);
+    }
+
+    /** Records that another leader has got the {@link #handover}. */
+    synchronized void handedOver() {
+        watched.clear();
+    }
+
+    /**
+     * Records a report to this leader.
+     *
+     * @return since when the server was absent, if it is a former leader that returns before {@code syncLimit}
+     */
+    synchronized OptionalLong reported(int server, List<Silence> silences, long nowMs) {
+        Reports before = reports.get(server);
+        boolean isSteady = before != null && nowMs - before.lastMs() <= stepMs();
+        Reports known = before == null ? new Reports(nowMs, nowMs, nowMs) : before;
+        Reports after = new Reports(known.firstMs(), isSteady ? known.steadyMs() : nowMs, nowMs);
+        reports.put(server, after);
+        for (Silence silence : silences) {
+            if (silence.isOfServer()) {
+                takeOver(server, (int) silence.owner(), nowMs - silence.ageMs());
+            }
+        }
+        Long heardMs = watched.remove(server);
+        if (heardMs == null) {
+            return OptionalLong.empty();
+        }
+        if (nowMs - heardMs >= rule.syncLimitMs()) {
+            watch(GONE, heardMs);
+            return OptionalLong.empty();
+        }
+        if (nowMs - after.steadyMs() < rule.syncLimitMs()) {
+            watch(server, nowMs);
+        }
+        return isSteady ? OptionalLong.empty() : OptionalLong.of(heardMs);
+    }
+
+    @GuardedBy("this")
+    private void takeOver(int sender, int server, long heardMs) {
+        Reports own = reports.get(server);
+        if (server == sender) {
+            if (watched.containsKey(server)) {
+                ended(server, heardMs);
+            }
+        } else if (own == null) {
+            watch(server, heardMs);
+        } else if (own.firstMs() - heardMs >= rule.syncLimitMs()) {
+            watch(GONE, heardMs);
+        } else {
+            watch(server, own.lastMs());
+        }
+    }
+
+    /** ZooKeeper does not wait for a leader whose process has ended. */
+    @GuardedBy("this")
+    private void ended(int server, long atMs) {
+        watched.remove(server);
+        watch(GONE, atMs - rule.syncLimitMs());
+    }
+
+    @GuardedBy("this")
+    private void watch(int server, long heardMs) {
+        watched.merge(server, heardMs, Math::max);
+    }
+
+    /**
+     * Returns the earliest start of a timeout that would otherwise end at {@code endMs}. It is in the future while a former
+     * leader may still return, and is withdrawn if it does.
+     */
+    synchronized long restartMs(long endMs) {
+        long restartMs = Long.MIN_VALUE;
+        for (Map.Entry<Integer, Long> server : watched.entrySet()) {
+            if (server.getValue() < endMs) {
+                // The step covers the time between the last report and the outage, and ZooKeeper's election.
+                restartMs = Math.max(restartMs, server.getValue() + rule.syncLimitMs() + stepMs());
+            }
+        }
+        return restartMs;
+    }
+
+    private long stepMs() {
+        return rule.withTick(longestTickMs.getAsLong()).stepMs();
+    }
+}

@@ -1,0 +1,127 @@
+package io.paddock.server.ensemble.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.server.ensemble.protocol.LeaseRequest.Silence;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Server 1 has led term 1, and was last heard at 100 s. Server 2 leads from 102 s. {@code syncLimit} is 10 s. */
+final class FormerLeadersTest {
+    private static final LeaseRule RULE = new LeaseRule(2_000, 10_000);
+    private static final long NO_TERM = -1;
+    private static final long NO_RESTART = Long.MIN_VALUE;
+    private static final long LATE_MS = 1_000_000;
+
+    private final FormerLeaders second = new FormerLeaders(2, RULE, RULE::tickMs);
+    private final FormerLeaders third = new FormerLeaders(3, RULE, RULE::tickMs);
+
+    @BeforeEach
+    void elect() {
+        second.follows(1, 1, 101_000);
+        second.startLeading(100_000, NO_TERM, 102_000);
+    }
+
+    @Test
+    void aTimeoutThatEndsWhileTheFormerLeaderIsAbsentRestartsAfterSyncLimit() {
+        assertThat(second.restartMs(100_000)).isEqualTo(NO_RESTART);
+        assertThat(second.restartMs(100_001)).isEqualTo(112_000);
+    }
+
+    @Test
+    void aHiccupRestartsNothing() {
+        assertThat(second.reported(1, List.of(), 109_999)).hasValue(100_000);
+
+        assertThat(second.restartMs(109_999)).isEqualTo(NO_RESTART);
+    }
+
+    @Test
+    void aLongerAbsenceRestartsTheTimeoutsOnce() {
+        assertThat(second.reported(1, List.of(), 110_000)).isEmpty();
+        second.reported(1, List.of(), 200_000);
+
+        assertThat(second.restartMs(LATE_MS)).isEqualTo(112_000);
+    }
+
+    @Test
+    void aSecondOutageSoonAfterAHiccupCountsLikeTheFirst() {
+        report(second, 1, 103_000, 112_000);
+
+        assertThat(second.restartMs(LATE_MS)).isEqualTo(124_000);
+    }
+
+    @Test
+    void aFormerLeaderThatHasReportedForSyncLimitIsAnOrdinaryFollower() {
+        report(second, 1, 103_000, 113_000);
+
+        assertThat(second.restartMs(LATE_MS)).isEqualTo(NO_RESTART);
+    }
+
+    @Test
+    void aLeaderWhoseProcessHasEndedIsNotAwaited() {
+        third.follows(1, 1, 100_000);
+
+        third.startLeading(100_000, 1, 100_500);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(102_500);
+    }
+
+    @Test
+    void theRestartOfAFormerLeaderRestartsTheTimeoutsAndThatOfAFollowerDoesNot() {
+        second.reported(1, List.of(Silence.ofServer(1, 0)), 103_000);
+        second.reported(3, List.of(third.endOfProcess()), 109_000);
+
+        assertThat(second.restartMs(LATE_MS)).isEqualTo(105_000);
+    }
+
+    @Test
+    void anOldLeaseDoesNotDateTheLossOfALeaderThatWasFollowedSince() {
+        third.follows(1, 1, 101_000);
+
+        third.startLeading(50_000, NO_TERM, 102_000);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(109_000);
+    }
+
+    @Test
+    void theRestartSurvivesAnotherElectionAndTheReturnOfTheZone() {
+        second.reported(1, List.of(), 115_000);
+        electThird(120_000);
+
+        third.reported(2, second.handover(123_000), 123_000);
+        report(third, 2, 123_000, 133_000);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(112_000);
+    }
+
+    @Test
+    void aSuccessorGoesOnWaitingForAnEarlierLeader() {
+        electThird(104_000);
+
+        third.reported(2, second.handover(107_000), 107_000);
+
+        assertThat(third.restartMs(107_000)).isEqualTo(112_000);
+    }
+
+    @Test
+    void aLateHandoverDoesNotTurnAHiccupIntoALongAbsence() {
+        electThird(104_000);
+        report(third, 1, 107_000, 111_000);
+
+        third.reported(2, second.handover(111_000), 111_000);
+
+        assertThat(third.restartMs(111_000)).isEqualTo(NO_RESTART);
+    }
+
+    private void electThird(long leaseMs) {
+        third.follows(2, 2, leaseMs + 1_000);
+        third.startLeading(leaseMs, NO_TERM, leaseMs + 2_000);
+    }
+
+    private static void report(FormerLeaders leader, int server, long fromMs, long toMs) {
+        for (long ms = fromMs; ms <= toMs; ms += 1_000) {
+            leader.reported(server, List.of(), ms);
+        }
+    }
+}
