@@ -11,6 +11,8 @@ import java.util.concurrent.TimeUnit;
  * the sessions in both directions: a running client keeps its session, and a dead one loses it in time.
  */
 final class Outages {
+    static final int KINDS = Outage.values().length;
+
     private static final int CALM_MS = 11_000;
     private static final int STEP_MS = 100;
     private static final int LONG_MS = 22_000;
@@ -35,7 +37,11 @@ final class Outages {
         /** Short pauses, mostly of the leader, until all dead clients have lost their sessions. */
         RECURRING_PAUSES,
         /** The same with stalls of one disk. */
-        RECURRING_STALLS
+        RECURRING_STALLS,
+        /** This one and the following ones are a {@link ZoneLoss}. */
+        FROZEN_ZONE,
+        CUT_OFF_ZONE,
+        CRASHED_ZONE
     }
 
     Outages(World world, Ledger ledger) {
@@ -62,15 +68,31 @@ final class Outages {
                 awaitExpiriesAmidHiccups(outage);
                 continue;
             }
-            begin(outage);
-            world.supervise(outage == Outage.NONE ? 0 : durationMs());
-            killSomeClients();
-            end();
+            switch (outage) {
+                case FROZEN_ZONE -> loseZone(ZoneLoss.Kind.FREEZE);
+                case CUT_OFF_ZONE -> loseZone(ZoneLoss.Kind.PARTITION);
+                case CRASHED_ZONE -> loseZone(ZoneLoss.Kind.CRASH);
+                default -> {
+                    begin(outage);
+                    world.supervise(outage == Outage.NONE ? 0 : durationMs());
+                    killSomeClients();
+                    end();
+                }
+            }
 
             awaitService(servers);
             killSomeClients();
             awaitExpiries(() -> {});
         }
+    }
+
+    private void loseZone(ZoneLoss.Kind kind) {
+        servers.stream()
+                .filter(Server::leads)
+                .findFirst()
+                .ifPresentOrElse(
+                        new ZoneLoss(world, ledger, kind)::run,
+                        () -> ledger.violated(Property.ALL_SERVE, "no server leads after a calm time"));
     }
 
     /** Two of three outages are longer than all timeouts. */
@@ -84,7 +106,7 @@ final class Outages {
 
     private void begin(Outage outage) {
         switch (outage) {
-            case NONE, RECURRING_PAUSES, RECURRING_STALLS -> {}
+            case NONE, RECURRING_PAUSES, RECURRING_STALLS, FROZEN_ZONE, CUT_OFF_ZONE, CRASHED_ZONE -> {}
             case NO_WORKING_QUORUM -> {
                 List<Server> followers = new ArrayList<>(servers);
                 followers.removeIf(Server::leads);

@@ -119,7 +119,7 @@ record Plan(
                 new Interference(800, 0.01, 4_000_000),
                 random.nextInt(4) == 0 ? 16 * KIB : KIB / 4,
                 true,
-                kinds.contains(Faults.Fault.STANDING_DISK) ? 7 : 6,
+                kinds.contains(Faults.Fault.STANDING_DISK) ? Outages.KINDS : 6,
                 true,
                 kinds);
     }

@@ -39,7 +39,10 @@ enum Property {
     NO_NEEDLESS_ELECTION,
     /** A client is disconnected a third of its timeout before its session expires; a sixth if its server freezes late. */
     WARNED_BEFORE_EXPIRY,
-    /** A running client that tries one server after the other keeps its session through any outage of the ensemble. */
+    /**
+     * A running client that tries one server after the other keeps its session through any outage of the ensemble. A silent one
+     * keeps it as long as by the {@link ZooKeeperRule}.
+     */
     NO_EARLY_EXPIRY,
     /** A dead client's session ends within its timeout and two ticks of its death, an election or the return of service. */
     NO_LATE_EXPIRY,

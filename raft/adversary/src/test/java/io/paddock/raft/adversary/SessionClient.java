@@ -1,15 +1,18 @@
 package io.paddock.raft.adversary;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 
 /**
  * A client with the timers of ZooKeeper's: it pings after a third of its timeout, and gives up after two thirds of silence.
- * Its own links never fail. It has no thread, and its clock has its own speed.
+ * Only a {@link ZoneLoss} stops it or its links. It has no thread, and its clock has its own speed.
  */
 final class SessionClient {
     static final long LATENCY_MS = 1;
@@ -30,6 +33,17 @@ final class SessionClient {
     private int server;
 
     private Connection connection;
+
+    /** The messages and timers that wait for the end of a {@link ZoneLoss}. */
+    private final List<Runnable> held = new ArrayList<>();
+
+    private IntPredicate reaches = _ -> true;
+    private boolean isFrozen;
+    private long thawedMs = Long.MIN_VALUE / 2;
+    /** The session that an outage has kept from the ensemble, until a server answers again. */
+    private long stranded;
+
+    private boolean isInOutage;
 
     /**
      * The last time that the client has believed in a session.
@@ -66,7 +80,9 @@ final class SessionClient {
 
         void replied(boolean isLeaseOld) {
             int stops = peer.stops();
+            boolean followsOutage = !isInOutage;
             travel(() -> {
+                stranded = followsOutage && !isInOutage ? 0 : stranded;
                 wasLeaseOld = isLeaseOld;
                 stopsAtReply = stops;
                 giveUpAfter(timeoutMs * 2 / 3);
@@ -85,17 +101,28 @@ final class SessionClient {
         }
 
         private void travel(Runnable arrival) {
-            world.simulation().after(TimeUnit.MILLISECONDS.toNanos(LATENCY_MS), () -> {
-                if (!hasEnded) {
-                    arrival.run();
-                }
-            });
+            world.simulation()
+                    .after(
+                            TimeUnit.MILLISECONDS.toNanos(LATENCY_MS),
+                            () -> transmit(() -> {
+                                if (!hasEnded) {
+                                    arrival.run();
+                                }
+                            }));
+        }
+
+        private void transmit(Runnable message) {
+            if (isFrozen || !reaches.test(peer.id())) {
+                held.add(message);
+            } else {
+                message.run();
+            }
         }
 
         private void ping() {
             if (!hasEnded && !isDead) {
                 pings++;
-                peer.ping(this);
+                transmit(() -> peer.ping(this));
                 after(timeoutMs / 3, this::ping);
             }
         }
@@ -117,7 +144,7 @@ final class SessionClient {
                 stays.put(session, new Stay(stays.get(session).clusterId(), now, hasFrozen));
                 world.timeline().note("client", "of session " + session + " is disconnected");
             }
-            peer.left(this);
+            transmit(() -> peer.left(this));
             hasSession &= !isDead;
             isDead = false;
             after(random.nextInt(RETRY_MS_MAX), SessionClient.this::connect);
@@ -147,6 +174,41 @@ final class SessionClient {
         }
     }
 
+    /** Says that ZooKeeper might not hear this client either in the outage that begins. */
+    void strand() {
+        isInOutage = true;
+        stranded = session;
+    }
+
+    boolean isStranded(long id) {
+        return id == stranded;
+    }
+
+    void freeze() {
+        isFrozen = true;
+    }
+
+    /** Holds back all messages to and from the other servers. */
+    void reachOnly(IntPredicate servers) {
+        reaches = servers;
+    }
+
+    /** Ends a freeze or a partition. */
+    void release() {
+        thawedMs = isFrozen ? sessions.nowMs() : thawedMs;
+        isFrozen = false;
+        isInOutage = false;
+        reaches = _ -> true;
+        List<Runnable> due = List.copyOf(held);
+        held.clear();
+        due.forEach(Runnable::run);
+    }
+
+    /** Returns whether it has run for its whole last timeout. Nobody can warn a client that is frozen. */
+    boolean hasRunForItsTimeout() {
+        return !isFrozen && sessions.nowMs() - thawedMs > timeoutMs;
+    }
+
     Optional<Stay> lastStayOf(long id) {
         return Optional.ofNullable(stays.get(id));
     }
@@ -163,12 +225,23 @@ final class SessionClient {
             return;
         }
         session = hasSession ? session : sessions.newSession(this);
-        connection = new Connection(peer.get());
-        connection.giveUpAfter(timeoutMs / 3);
-        peer.get().connect(connection, session, timeoutMs, !hasSession);
+        Connection attempt = new Connection(peer.get());
+        connection = attempt;
+        attempt.giveUpAfter(timeoutMs / 3);
+        attempt.transmit(() -> {
+            if (!attempt.hasEnded) {
+                peer.get().connect(attempt, session, timeoutMs, !hasSession);
+            }
+        });
     }
 
     private void after(long ownMs, Runnable action) {
-        world.simulation().after((long) (TimeUnit.MILLISECONDS.toNanos(ownMs) / rate), action);
+        world.simulation().after((long) (TimeUnit.MILLISECONDS.toNanos(ownMs) / rate), () -> {
+            if (isFrozen) {
+                held.add(action);
+            } else {
+                action.run();
+            }
+        });
     }
 }

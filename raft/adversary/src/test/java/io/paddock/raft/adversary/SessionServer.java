@@ -84,6 +84,10 @@ final class SessionServer implements LeaseKeeper.Host {
         timer.execute(this::tick);
     }
 
+    int id() {
+        return server.id();
+    }
+
     /** Returns how often the process has frozen or ended. */
     int stops() {
         return process.stops();
@@ -129,6 +133,7 @@ final class SessionServer implements LeaseKeeper.Host {
     }
 
     private void hear(Session session) {
+        sessions.zooKeeper().heard(session, sessions.nowMs());
         heard.add(new Heard(session.id(), session.owner().connection()));
     }
 

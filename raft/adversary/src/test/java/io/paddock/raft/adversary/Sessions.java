@@ -31,6 +31,7 @@ final class Sessions {
     /** The sessions whose clients have died, until they expire. */
     private final Map<Long, Death> abandoned = new TreeMap<>();
 
+    private final ZooKeeperRule zooKeeper = new ZooKeeperRule();
     private boolean protectsRunningClients;
     private int expiries;
 
@@ -75,9 +76,17 @@ final class Sessions {
         return new LeaseRule(tickMs, 5 * tickMs);
     }
 
-    /** From now on, the expiry of a running client's session is a violation. */
+    /** From now on, no session may expire that ZooKeeper would keep. It keeps those of all clients that can reach it. */
     void protectRunningClients() {
         protectsRunningClients = true;
+    }
+
+    ZooKeeperRule zooKeeper() {
+        return zooKeeper;
+    }
+
+    long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(world.simulation().now());
     }
 
     void abandon(long session, Death death) {
@@ -135,14 +144,19 @@ final class Sessions {
     }
 
     private void checkMargin(Session session, long clusterId) {
-        Optional<SessionClient.Stay> stay = bySession.get(session.id()).lastStayOf(session.id());
+        SessionClient client = bySession.get(session.id());
+        Optional<SessionClient.Stay> stay = client.lastStayOf(session.id());
         // An operator's branch is another ensemble.
         if (stay.isEmpty() || stay.get().clusterId() != clusterId) {
             return;
         }
         expiries++;
-        if (abandoned.remove(session.id()) == null && protectsRunningClients) {
-            ledger.violated(Property.NO_EARLY_EXPIRY, session + " expires although its client runs");
+        boolean isSilent = abandoned.remove(session.id()) != null || client.isStranded(session.id());
+        if (protectsRunningClients) {
+            checkNotEarly(session, isSilent);
+        }
+        if (!client.hasRunForItsTimeout()) {
+            return;
         }
         long marginMs = stay.get().endNanos().isPresent()
                 ? TimeUnit.NANOSECONDS.toMillis(
@@ -154,6 +168,16 @@ final class Sessions {
                     Property.WARNED_BEFORE_EXPIRY,
                     session + " expires "
                             + (marginMs < 0 ? "while its client is connected" : marginMs + " ms after the warning"));
+        }
+    }
+
+    private void checkNotEarly(Session session, boolean isSilent) {
+        long earlyMs = zooKeeper.remainingMs(session, nowMs());
+        if (!isSilent) {
+            ledger.violated(Property.NO_EARLY_EXPIRY, session + " expires although its client runs");
+        } else if (earlyMs > toleranceMs(session.timeoutMs())) {
+            ledger.violated(
+                    Property.NO_EARLY_EXPIRY, session + " expires " + earlyMs + " ms before it would in ZooKeeper");
         }
     }
 
