@@ -18,6 +18,7 @@ final class Journal {
     private final List<String> failures = new ArrayList<>();
     private long startNanos = System.nanoTime();
     private int lostWrites;
+    private int expiredSessions;
     private OptionalLong longestRestartMs = OptionalLong.empty();
 
     /** Sets the origin of the timeline. */
@@ -67,6 +68,15 @@ final class Journal {
     synchronized void lostWrite(String path) {
         lostWrites++;
         violation("the acknowledged write of " + path + " is lost");
+    }
+
+    /** Records that running clients of the scenario itself have lost their sessions. */
+    synchronized void expired(int sessions) {
+        expiredSessions += sessions;
+    }
+
+    synchronized int expiredSessions() {
+        return expiredSessions;
     }
 
     /** Records why the run proves nothing. */

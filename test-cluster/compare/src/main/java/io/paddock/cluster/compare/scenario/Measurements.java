@@ -57,7 +57,8 @@ final class Measurements {
                 .flatMapToLong(margin -> margin.ms().stream())
                 .toArray();
         // A lock has a margin only if its holder's session has expired.
-        numbers.put(Metric.EXPIRED_SESSIONS.column(), (long) expired.size() + margins.length);
+        numbers.put(
+                Metric.EXPIRED_SESSIONS.column(), (long) expired.size() + margins.length + journal.expiredSessions());
         Arrays.stream(margins).min().ifPresent(ms -> numbers.put(Metric.LOCK_MARGIN.column(), ms));
 
         List<Mark> timeline = new ArrayList<>(journal.marks());

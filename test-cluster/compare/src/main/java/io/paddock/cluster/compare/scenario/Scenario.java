@@ -119,8 +119,13 @@ public record Scenario(String name, String description, OptionalLong schedule, S
     public static final List<Scenario> NAMED =
             Stream.concat(GENERAL.stream(), MARGINS.stream()).toList();
 
-    /** The scenarios that run only if the user names them, because they start ensembles of their own. */
+    /** The scenarios that run only if the user names them, because they take long or start ensembles of their own. */
     public static final List<Scenario> ON_REQUEST = List.of(
+            of(
+                    "zone-lost",
+                    "The leader is cut off together with " + ZoneScenario.CLIENTS
+                            + " clients of all servers, for three ticks longer than syncLimit.",
+                    ZoneScenario::loseZone),
             new Scenario(
                     "weights",
                     "Of three servers, the one with weight 10 is cut off. It must serve, and the other two must not.",

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** The faults and clients with which one scenario acts on one system. Owned by one thread; used once. */
@@ -33,7 +34,7 @@ final class Scene implements AutoCloseable {
     private final Conditions conditions;
     private final Journal journal;
     private final Deque<Repair> repairs = new ArrayDeque<>();
-    private final List<Closeable> clients = new ArrayList<>();
+    private final List<Closeable> clients = new CopyOnWriteArrayList<>();
     private final int leader;
     private long faultMs;
 
@@ -131,6 +132,13 @@ final class Scene implements AutoCloseable {
     /** Connects ZooKeeper's own client, which knows only this server. */
     OfficialClient client(int id, int timeoutMs) throws IOException, InterruptedException {
         OfficialClient client = OfficialClient.connect(servers.server(id).connectString(), timeoutMs);
+        clients.add(client::close);
+        return client;
+    }
+
+    /** Connects ZooKeeper's own client, which knows all servers and is {@link #cutOff} with this one. Any thread. */
+    OfficialClient clientInZoneOf(int id, int timeoutMs, int firstPosition) throws IOException, InterruptedException {
+        OfficialClient client = OfficialClient.connect(servers.network().connectStringAt(id), timeoutMs, firstPosition);
         clients.add(client::close);
         return client;
     }

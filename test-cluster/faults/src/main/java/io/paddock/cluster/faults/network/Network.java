@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -42,6 +43,8 @@ public final class Network implements AutoCloseable {
     private final Map<Integer, Map<Integer, Flow>> flows = new TreeMap<>();
     private final Map<Integer, List<Link>> linksTo = new TreeMap<>();
     private final Map<Integer, Link> clientLinksTo = new TreeMap<>();
+    /** From the clients on a server's machine to the client port of another server. */
+    private final Map<Way, Link> zoneLinks = new ConcurrentHashMap<>();
 
     /**
      * Creates the network. It connects nobody until {@link #join}.
@@ -120,6 +123,24 @@ public final class Network implements AutoCloseable {
         return servers.stream()
                 .map(server -> prefix + "." + CLIENTS + "." + server.id() + ":" + server.clientPort())
                 .collect(Collectors.joining(","));
+    }
+
+    /**
+     * Returns the addresses of all servers for clients that share the ways of this server, and so its partitions. Only for
+     * servers on one host.
+     */
+    public synchronized String connectStringAt(int id) throws IOException {
+        List<String> addresses = new ArrayList<>();
+        for (Endpoint to : servers) {
+            Way way = new Way(id, to.id());
+            if (to.id() != id && !zoneLinks.containsKey(way)) {
+                Link link = link(id, to, to.clientPort());
+                link.accept();
+                zoneLinks.put(way, link);
+            }
+            addresses.add((to.id() == id ? to.address() : address(way)).getHostAddress() + ":" + to.clientPort());
+        }
+        return String.join(",", addresses);
     }
 
     /** Returns an address on which a further process can listen, and which all servers reach without faults. */
@@ -361,6 +382,9 @@ public final class Network implements AutoCloseable {
                 leave(server.id());
                 reset(server.id());
                 resetClients(server.id());
+            }
+            for (Link link : zoneLinks.values()) {
+                link.cut();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
