@@ -427,6 +427,7 @@ public final class PaddockServer implements AutoCloseable {
                 published,
                 replicated.ensemble().members(),
                 replicated.ensemble()::presence,
+                replication.time()::steadyTime,
                 figures::last,
                 overview.inquiries().own()));
         scope.own(Part.PERIODIC_TASKS, timer::stopPeriodic);

@@ -44,7 +44,7 @@ record PeriodicTasks(ServerConfig config, ServerTimer timer, ServerThreads threa
         PeerWritePath writePath = replication.writePath();
         long tickMs = timer.halfTickMs();
         long sessionsMs = config.sessions().checkPeriodMs(config.ensemble().tickTimeMs());
-        required("read unknown clocks", tickMs, () -> replication.time().complete(raft));
+        required("check the clocks", tickMs, replication.time()::check);
         required("update members and format", tickMs, () -> ensemble.runIn(threads.duties()));
         required("disconnect clients without a lease", tickMs, service::check);
         required("send waiting writes", tickMs, replication.batcher()::move);
@@ -63,7 +63,7 @@ record PeriodicTasks(ServerConfig config, ServerTimer timer, ServerThreads threa
         required("exchange the status", STATUS_MS, () -> {
             if (isDue.getAsBoolean()) {
                 // The clocks come first, because they need new requests. All others share those.
-                replication.time().compare(replication.raft());
+                replication.time().compare();
                 health.runIn(monitoring, overview.health()::noteProblems);
             }
         });

@@ -1,6 +1,7 @@
 package io.paddock.command;
 
 import io.paddock.command.ClusterMetadata.RestoreOutcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +24,11 @@ public final class ControlCodec {
     private static final int PURGE = Integer.MAX_VALUE - 11;
     private static final int SETBACK = Integer.MAX_VALUE - 12;
     private static final int SETBACK_RETURN = Integer.MAX_VALUE - 13;
+    private static final int CLOCK_DOUBT = Integer.MAX_VALUE - 14;
     private static final int CLUSTER_ID = Integer.MAX_VALUE - 16;
+    /** The first of the descending origins under which the state keeps the {@link ClockHistory}. */
+    private static final int CLOCK_HISTORY = Integer.MAX_VALUE - 1000;
+
     private static final int PROGRESS = 1 << 30;
 
     private static final long FORMAT_INCARNATION = 1;
@@ -54,6 +59,7 @@ public final class ControlCodec {
             case ControlRecord.SetFormat set -> formatBatch(FORMAT, set.format());
             case ControlRecord.SetClusterId cluster -> batch(CLUSTER_ID, cluster.id(), 1);
             case ControlRecord.Purge purge -> batch(PURGE, purge.number(), 1);
+            case ControlRecord.ClockDoubt doubt -> batch(CLOCK_DOUBT, doubt.untilMs(), 1);
             case ControlRecord.RestoreUpload restore -> batch(RESTORE, restore.upload(), 1);
             case ControlRecord.RestoreVerified restore -> batch(VERIFIED_RESTORE, restore.version(), 1);
             case ControlRecord.RejectUpload rejected -> batch(RESTORE_OUTCOME, rejected.upload(), 1);
@@ -82,6 +88,25 @@ public final class ControlCodec {
         };
     }
 
+    /** Returns whether an entry asks for a restore. */
+    static boolean hasRestore(Entry entry) {
+        return has(entry, VERIFIED_RESTORE);
+    }
+
+    /** Returns whether an entry has a {@link ControlRecord.ClockDoubt}. */
+    public static boolean hasClockDoubt(Entry entry) {
+        return has(entry, CLOCK_DOUBT);
+    }
+
+    private static boolean has(Entry entry, int origin) {
+        for (Batch batch : entry.batches()) {
+            if (batch.server() == origin) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the batches that a restored state must contain, in place of earlier ones of their origins. */
     public static List<Batch> afterRestore(ControlRecord.Restore restore, long upload) {
         Batch restored = batch(RESTORE, upload, RESTORED);
@@ -108,7 +133,37 @@ public final class ControlCodec {
                 Math.max(0, origins.incarnationOf(CLUSTER_ID)),
                 isFormat3Later ? ofFormat3 : verified,
                 Math.max(0, origins.incarnationOf(PURGE)),
-                setback(origins));
+                setback(origins),
+                Math.max(0, origins.incarnationOf(CLOCK_DOUBT)),
+                clockHistory(origins));
+    }
+
+    /** Returns the batches under whose origins the state keeps a known history. No entry has them. */
+    public static List<Batch> batchesOf(ClockHistory history) {
+        List<Batch> batches = new ArrayList<>();
+        batches.add(batch(CLOCK_HISTORY, history.run(), history.skewMs()));
+        batches.add(batch(CLOCK_HISTORY - 1, history.periods().size(), 1));
+        for (ClockHistory.Period period : history.periods()) {
+            batches.add(batch(CLOCK_HISTORY - batches.size(), period.lastZxid(), period.skewMs()));
+            batches.add(batch(CLOCK_HISTORY - batches.size(), period.doubtMs(), period.endMs()));
+        }
+        return batches;
+    }
+
+    private static ClockHistory clockHistory(Origins origins) {
+        long run = origins.incarnationOf(CLOCK_HISTORY);
+        if (run < 0) {
+            return ClockHistory.NONE;
+        }
+        List<ClockHistory.Period> periods = new ArrayList<>();
+        for (int i = 0; i < origins.incarnationOf(CLOCK_HISTORY - 1); i++) {
+            int origin = CLOCK_HISTORY - 2 - 2 * i;
+            long lastZxid = origins.incarnationOf(origin);
+            long doubtMs = origins.incarnationOf(origin - 1);
+            periods.add(new ClockHistory.Period(
+                    lastZxid, origins.lastOf(origin, lastZxid), doubtMs, origins.lastOf(origin - 1, doubtMs)));
+        }
+        return new ClockHistory(run, origins.lastOf(CLOCK_HISTORY, run), periods);
     }
 
     /** Returns the batches under whose origins the state keeps a setback. No entry has them. */

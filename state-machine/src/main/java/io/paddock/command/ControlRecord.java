@@ -33,6 +33,13 @@ public sealed interface ControlRecord {
     /** Rejects an upload for good, unless it was restored. */
     record RejectUpload(long upload) implements ControlRecord {}
 
+    /**
+     * Reports a jump of the clock that no {@link SteadyTime} measures. A release that does not know this record skips it.
+     *
+     * @param untilMs the highest time that the clock has shown, and higher than that of the previous record
+     */
+    record ClockDoubt(long untilMs) implements ControlRecord {}
+
     /** Asks every server to remove deleted data from its files. Later purges have higher numbers. Requires {@link FormatFeature#PURGE}. */
     record Purge(long number) implements ControlRecord {}
 }

@@ -11,21 +11,35 @@ import java.util.List;
 public final class EntryCodec {
 
     private static final int VERSION = 1;
+    private static final int STEADY_VERSION = 2;
+    private static final int HEAD_BYTES_MAX = 34;
     private static final int BATCH_BYTES_MIN = 7;
 
     private EntryCodec() {}
 
-    /** Encodes an entry from encoded batches. */
+    /** Encodes an entry without a steady time. */
     public static byte[] encodeEntry(long timeMs, List<byte[]> encodedBatches) {
+        return encodeEntry(timeMs, SteadyTime.NONE, encodedBatches);
+    }
+
+    /** Encodes an entry from encoded batches. A known steady time requires {@link FormatFeature#CLOCK_JUMPS}. */
+    public static byte[] encodeEntry(long timeMs, SteadyTime steady, List<byte[]> encodedBatches) {
+        ByteWriter head = new ByteWriter(HEAD_BYTES_MAX);
+        head.writeByte(steady.isKnown() ? STEADY_VERSION : VERSION);
+        head.writeFixedLong(timeMs);
+        if (steady.isKnown()) {
+            head.writeUnsigned(steady.run());
+            head.writeSigned(timeMs - steady.ms());
+        }
+        head.writeUnsigned(encodedBatches.size());
+        byte[] headBytes = head.toBytes();
         // Computes the exact size, because an entry can have megabytes, and a growing array would copy them.
-        int size = 1 + Long.BYTES + ByteWriter.lengthOfVarint(encodedBatches.size());
+        int size = headBytes.length;
         for (byte[] batch : encodedBatches) {
             size = Math.addExact(size, batch.length + ByteWriter.lengthOfVarint(batch.length));
         }
         ByteWriter out = new ByteWriter(size);
-        out.writeByte(VERSION);
-        out.writeFixedLong(timeMs);
-        out.writeUnsigned(encodedBatches.size());
+        out.writeRaw(headBytes);
         for (byte[] batch : encodedBatches) {
             out.writeUnsigned(batch.length);
             out.writeRaw(batch);
@@ -42,23 +56,28 @@ public final class EntryCodec {
     public static Entry decodeEntry(ByteBuffer buffer) {
         ByteReader in = readerOf(buffer);
         int version = in.readByte();
-        if (version != VERSION) {
-            throw in.corrupt("the entry has version " + version + ", but this release supports version " + VERSION);
+        if (version != VERSION && version != STEADY_VERSION) {
+            throw in.corrupt("the entry has version " + version + ", but this release supports versions up to "
+                    + STEADY_VERSION);
         }
         long timeMs = in.readFixedLong();
+        SteadyTime steady =
+                version == VERSION ? SteadyTime.NONE : new SteadyTime(in.readUnsigned(), timeMs - in.readSigned());
         int count = in.readCount(BATCH_BYTES_MIN);
         List<Batch> batches = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             batches.add(CommandCodec.decodeBatch(in.readPart(in.readUnsigned())));
         }
         in.expectEnd();
-        return new Entry(timeMs, batches);
+        return new Entry(timeMs, steady, batches);
     }
 
     /** Returns the time of an encoded entry without decoding the rest, or {@code otherwise} if the bytes have none. */
     public static long timeMsOf(ByteBuffer entry, long otherwise) {
         int at = entry.position();
-        return entry.remaining() > Long.BYTES && entry.get(at) == VERSION ? entry.getLong(at + 1) : otherwise;
+        return entry.remaining() > Long.BYTES && (entry.get(at) == VERSION || entry.get(at) == STEADY_VERSION)
+                ? entry.getLong(at + 1)
+                : otherwise;
     }
 
     static ByteReader readerOf(ByteBuffer buffer) {

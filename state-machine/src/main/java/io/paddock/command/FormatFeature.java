@@ -26,7 +26,7 @@ public enum FormatFeature {
     RAISED_SEQUENCES(7, "the log entry that raises a sequence number"),
     PURGE(7, "the control record that makes all servers purge deleted data"),
     TIME_SETBACK(8, "an entry can set the time of the log back"),
-    CLOCK_JUMPS(9, "the log entry that records a jump of the clock");
+    CLOCK_JUMPS(9, "log entries version 2, whose steady time shows each jump of the clock");
 
     private final int since;
     private final String description;

@@ -37,8 +37,8 @@ public record Setback(long fromMs, long toMs, long returnedMs) {
         return fromMs - toMs;
     }
 
-    /** Returns whether a time lies in the period that the log has passed twice. */
-    public boolean repeats(long timeMs) {
-        return timeMs >= toMs && timeMs < fromMs;
+    /** Returns the highest time that may come from the wrong clock, whichever of the two that was. */
+    public long doubtfulUntilMs() {
+        return Math.max(fromMs, returnedMs);
     }
 }

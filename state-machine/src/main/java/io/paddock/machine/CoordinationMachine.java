@@ -1,6 +1,7 @@
 package io.paddock.machine;
 
 import io.paddock.command.Batch;
+import io.paddock.command.ClockHistory;
 import io.paddock.command.ClusterMetadata;
 import io.paddock.command.Command;
 import io.paddock.command.ControlCodec;
@@ -21,12 +22,13 @@ import io.paddock.store.Position;
 import io.paddock.store.StateStore;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeOwner;
+import io.paddock.tree.ZnodeStat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
 
 /**
  * The replicated state machine: the same entries lead to the same state and the same replies on every server.
@@ -71,8 +73,11 @@ public final class CoordinationMachine {
 
     private long timeMs;
 
-    /** The new record of a {@link Setback}, if the entry in progress changes it. */
-    private List<Batch> setbackBatches = List.of();
+    /** The history including the entry in progress. */
+    private ClockHistory clock = ClockHistory.NONE;
+
+    /** The records of the {@link Setback} and the history, if the entry in progress changes them. */
+    private final List<Batch> clockBatches = new ArrayList<>();
 
     private Position decided;
     private boolean isDeciding;
@@ -161,8 +166,16 @@ public final class CoordinationMachine {
         long lastMs = timeMs;
         timeMs = Setback.timeAfter(lastMs, entry.timeMs(), format());
         Setback setback = metadata.setback().after(lastMs, timeMs);
-        setbackBatches = setback.equals(metadata.setback()) ? List.of() : ControlCodec.batchesOf(setback);
-        for (Batch batch : setbackBatches) {
+        clock = metadata.clock()
+                .after(entry, timeMs, zxid, Math.max(metadata.clockDoubtMs(), setback.doubtfulUntilMs()));
+        clockBatches.clear();
+        if (!setback.equals(metadata.setback())) {
+            clockBatches.addAll(ControlCodec.batchesOf(setback));
+        }
+        if (!clock.equals(metadata.clock())) {
+            clockBatches.addAll(ControlCodec.batchesOf(clock));
+        }
+        for (Batch batch : clockBatches) {
             overlay.addToDigest(origins.advance(batch.server(), batch.incarnation(), batch.sequence()));
         }
     }
@@ -278,7 +291,7 @@ public final class CoordinationMachine {
             case REFUSED -> ((Command.Refused) command).error();
             case CLOSE_SESSION -> close(request.sessionId());
             case SYNC -> ErrorCode.OK;
-            case REMOVE_UNUSED -> nodes.removeUnused(tx, (Command.RemoveUnused) command, format());
+            case REMOVE_UNUSED -> nodes.removeUnused(tx, (Command.RemoveUnused) command, format(), clock);
             case SET_ENSEMBLE -> nodes.setEnsemble(tx, (Command.SetEnsemble) command);
             case CHECK -> ErrorCode.UNIMPLEMENTED;
             case CREATE_SESSION, ATTACH_SESSION, EXPIRE_SESSION ->
@@ -395,8 +408,10 @@ public final class CoordinationMachine {
                 }
             }
         }
-        for (Batch batch : setbackBatches) {
+        for (Batch batch : clockBatches) {
             store.publishOrigin(batch.server(), batch.incarnation(), batch.sequence());
+        }
+        if (!clockBatches.isEmpty()) {
             metadata = ControlCodec.metadata(origins);
         }
         store.publishPosition(decided);
@@ -502,10 +517,10 @@ public final class CoordinationMachine {
      * should propose: empty containers that once had children, and expired TTL znodes without children. Thread-safe,
      * without a lock. The result may be out of date, which the removal checks when it is applied.
      *
-     * @param ageMs returns how long ago a time in the log was, according to the leader
+     * @param ageMs returns how long ago a znode was last written, according to the leader
      * @param neverUsedMsMax how long a container may exist without ever having had a child; 0 for no limit
      */
-    public List<String> unused(LongUnaryOperator ageMs, long neverUsedMsMax, int limit) {
+    public List<String> unused(ToLongFunction<ZnodeStat> ageMs, long neverUsedMsMax, int limit) {
         return unused.unused(ageMs, neverUsedMsMax, limit);
     }
 }

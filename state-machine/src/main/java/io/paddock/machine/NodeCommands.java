@@ -3,6 +3,7 @@ package io.paddock.machine;
 import io.paddock.acl.Acl;
 import io.paddock.acl.AclFixup;
 import io.paddock.acl.Permission;
+import io.paddock.command.ClockHistory;
 import io.paddock.command.Command;
 import io.paddock.command.Command.CreateForm;
 import io.paddock.outcome.Change;
@@ -169,7 +170,7 @@ final class NodeCommands {
     }
 
     /** Removes an empty container, or an expired TTL znode without children. */
-    ErrorCode removeUnused(Transaction tx, Command.RemoveUnused command, int format) {
+    ErrorCode removeUnused(Transaction tx, Command.RemoveUnused command, int format, ClockHistory clock) {
         String path = command.path();
         if (!ZnodePath.isLegal(path) || ZnodePath.isSpecial(path)) {
             return ErrorCode.BAD_ARGUMENTS;
@@ -184,7 +185,7 @@ final class NodeCommands {
         }
         boolean isUnused = switch (ZnodeOwner.kindOf(stat.owner())) {
             case CONTAINER -> true;
-            case TTL -> UnusedTable.isOutlived(stat, tx.timeMs(), format);
+            case TTL -> UnusedTable.isOutlived(stat, tx.timeMs(), format, clock);
             case PERSISTENT, EPHEMERAL -> false;
         };
         if (!isUnused) {

@@ -1,5 +1,6 @@
 package io.paddock.machine;
 
+import io.paddock.command.ClockHistory;
 import io.paddock.command.FormatFeature;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeOwner;
@@ -8,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
 
 /**
  * The containers and TTL znodes. With this table, the leader finds the unused ones without reading the tree.
@@ -57,7 +58,7 @@ final class UnusedTable {
     }
 
     /** See {@link CoordinationMachine#unused}. */
-    List<String> unused(LongUnaryOperator ageMs, long neverUsedMsMax, int limit) {
+    List<String> unused(ToLongFunction<ZnodeStat> ageMs, long neverUsedMsMax, int limit) {
         List<String> paths = new ArrayList<>();
         for (Map.Entry<String, ZnodeStat> entry : znodes.entrySet()) {
             if (paths.size() == limit) {
@@ -70,18 +71,22 @@ final class UnusedTable {
         return paths;
     }
 
-    private static boolean isUnused(ZnodeStat stat, LongUnaryOperator ageMs, long neverUsedMsMax) {
+    private static boolean isUnused(ZnodeStat stat, ToLongFunction<ZnodeStat> ageMs, long neverUsedMsMax) {
         if (stat.numChildren() > 0) {
             return false;
         }
         if (ZnodeOwner.kindOf(stat.owner()) == ZnodeOwner.Kind.TTL) {
-            return ageMs.applyAsLong(stat.mtimeMs()) > ZnodeOwner.ttlMs(stat.owner());
+            return ageMs.applyAsLong(stat) > ZnodeOwner.ttlMs(stat.owner());
         }
-        return stat.childCreates() != 0 || (neverUsedMsMax > 0 && ageMs.applyAsLong(stat.mtimeMs()) > neverUsedMsMax);
+        return stat.childCreates() != 0 || (neverUsedMsMax > 0 && ageMs.applyAsLong(stat) > neverUsedMsMax);
     }
 
-    /** Returns whether a TTL znode may have expired. Only the leader knows the age of one that a wrong clock has dated ahead. */
-    static boolean isOutlived(ZnodeStat stat, long nowMs, int format) {
+    /** Returns whether a TTL znode may have expired. Without steady times, only the leader knows the age of one that a wrong clock has dated ahead. */
+    static boolean isOutlived(ZnodeStat stat, long nowMs, int format, ClockHistory clock) {
+        if (clock.isKnown()) {
+            return nowMs - clock.skewMs() - clock.writtenMs(stat.mzxid(), stat.mtimeMs())
+                    > ZnodeOwner.ttlMs(stat.owner());
+        }
         return nowMs - stat.mtimeMs() > ZnodeOwner.ttlMs(stat.owner())
                 || (FormatFeature.TIME_SETBACK.isIn(format) && stat.mtimeMs() > nowMs);
     }

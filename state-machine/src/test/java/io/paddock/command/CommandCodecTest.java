@@ -233,14 +233,14 @@ class CommandCodecTest {
         byte[] batch = CommandCodec.encodeBatch(batchOf());
         byte[] entry = EntryCodec.encodeEntry(0, List.of());
         batch[0] = 99;
-        entry[0] = 2;
+        entry[0] = 3;
 
         assertThatThrownBy(() -> CommandCodec.decodeBatch(batch))
                 .isInstanceOf(CorruptEntryException.class)
                 .hasMessageContaining("format 99");
         assertThatThrownBy(() -> EntryCodec.decodeEntry(ByteBuffer.wrap(entry)))
                 .isInstanceOf(CorruptEntryException.class)
-                .hasMessageContaining("version 2");
+                .hasMessageContaining("version 3");
     }
 
     static LongStream seeds() {

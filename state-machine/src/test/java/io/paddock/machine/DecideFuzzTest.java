@@ -125,7 +125,7 @@ class DecideFuzzTest {
                 Decision decision = machine.decide(entry, 1 + index / 1_000, index);
                 MachineFixture.publish(machine, decision);
                 count(decision);
-                machine.unused(mtimeMs -> pick(LONGS), pick(LONGS), 10);
+                machine.unused(_ -> pick(LONGS), pick(LONGS), 10);
             } catch (RuntimeException e) {
                 throw new AssertionError("seed " + seed + ", index " + index + ", " + entry, e);
             }

@@ -5,11 +5,14 @@ import static io.paddock.machine.MachineFixture.creatingTtl;
 import static io.paddock.machine.MachineFixture.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.command.ClockHistory;
+import io.paddock.command.ClockHistory.Period;
 import io.paddock.command.Command;
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.Entry;
 import io.paddock.command.Setback;
+import io.paddock.command.SteadyTime;
 import io.paddock.outcome.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -69,6 +72,28 @@ final class SetbackTest {
         assertThat(fixture.submit(0, new Command.RemoveUnused("/unused")).error())
                 .isEqualTo(ErrorCode.OK);
         assertThat(fixture.submit(0, new Command.RemoveUnused("/used")).error()).isEqualTo(ErrorCode.BAD_VERSION);
+    }
+
+    @Test
+    void theHistoryOfTheClockSurvivesARestart() {
+        moveTo(9);
+        fixture.apply(new Entry(NOW_MS, new SteadyTime(1, NOW_MS), List.of()));
+        write("/before", NOW_MS);
+        fixture.apply(new Entry(AHEAD_MS, new SteadyTime(2, NOW_MS + 1), List.of()));
+        write("/ahead", AHEAD_MS);
+        fixture.apply(new Entry(NOW_MS - 5_000, new SteadyTime(2, NOW_MS + 2), List.of()));
+
+        fixture = fixture.restarted();
+
+        long zxid = fixture.stat("/before").mzxid();
+        assertThat(fixture.machine.metadata().clock())
+                .isEqualTo(new ClockHistory(
+                        2,
+                        -5_002,
+                        List.of(
+                                new Period(zxid - 1, 0, 0, NOW_MS),
+                                new Period(zxid, 0, 0, NOW_MS + 1),
+                                new Period(zxid + 1, AHEAD_MS - NOW_MS - 1, 0, NOW_MS + 2))));
     }
 
     private void moveTo(int wanted) {

@@ -22,7 +22,7 @@ class UnusedTest {
     private MachineFixture fixture = MachineFixture.withSession();
 
     private List<String> unused(long neverUsedMsMax) {
-        return fixture.machine.unused(mtimeMs -> fixture.timeMs - mtimeMs, neverUsedMsMax, MANY);
+        return fixture.machine.unused(stat -> fixture.timeMs - stat.mtimeMs(), neverUsedMsMax, MANY);
     }
 
     private ErrorCode remove(String path) {
@@ -120,7 +120,7 @@ class UnusedTest {
         fixture.timeMs += 100;
 
         assertThat(unused(0)).containsExactly("/t", "/u");
-        assertThat(fixture.machine.unused(mtimeMs -> fixture.timeMs - mtimeMs, 0, 1))
+        assertThat(fixture.machine.unused(stat -> fixture.timeMs - stat.mtimeMs(), 0, 1))
                 .containsExactly("/t");
     }
 }

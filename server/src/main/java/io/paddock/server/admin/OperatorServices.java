@@ -159,7 +159,8 @@ public final class OperatorServices implements AutoCloseable {
                 config,
                 replication.past(),
                 () -> inLogFiles(positionOf(published), replication),
-                () -> published.machine().metadata().setback(),
+                () -> published.machine().metadata(),
+                replication.time()::present,
                 disks.limit(),
                 disks.purge()::isDue,
                 fatal);

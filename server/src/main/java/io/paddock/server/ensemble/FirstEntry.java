@@ -3,7 +3,6 @@ package io.paddock.server.ensemble;
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
 import io.paddock.command.EnsembleFormat;
-import io.paddock.command.EntryCodec;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
@@ -12,10 +11,10 @@ import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.peer.PeerStatuses;
 import io.paddock.server.ensemble.protocol.Release;
 import io.paddock.server.ensemble.replica.FormatAgreement;
+import io.paddock.server.request.write.EntryClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * <p>The entry does not pass the batcher, so it is never sent again in a later term. If it is lost, so is the leadership,
  * and the next leader decides anew.
  *
- * @param clockMs the time of the log
+ * @param clock the time of the log
  */
-record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
+record FirstEntry(RaftNode raft, PeerChannel peers, EntryClock clock) {
 
     private static final Logger LOG = LoggerFactory.getLogger(FirstEntry.class);
 
@@ -58,9 +57,7 @@ record FirstEntry(RaftNode raft, PeerChannel peers, LongSupplier clockMs) {
             batches.add(ControlCodec.encode(new ControlRecord.SetClusterId(clusterId)));
         }
         if (!batches.isEmpty()) {
-            raft.submit(
-                    EntryCodec.encodeEntry(clockMs.getAsLong(), batches),
-                    outcome -> LOG.debug("the first entry of this leader: {}", outcome));
+            raft.submit(clock.stamp(batches), outcome -> LOG.debug("the first entry of this leader: {}", outcome));
         }
     }
 

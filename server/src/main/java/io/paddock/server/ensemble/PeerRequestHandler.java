@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble;
 
 import io.paddock.command.EnsembleFormat;
+import io.paddock.command.SteadyTime;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftRole;
 import io.paddock.server.config.ServerConfig;
@@ -33,6 +34,7 @@ import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.WriteBatcher;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -59,6 +61,7 @@ public final class PeerRequestHandler implements PeerHandler {
             PublishedState published,
             ReconfigCoordinator members,
             Supplier<Presence> presence,
+            Supplier<SteadyTime> steady,
             Supplier<ServerStats> stats,
             OperatorQuestion.Handler inquiries) {}
 
@@ -192,8 +195,10 @@ public final class PeerRequestHandler implements PeerHandler {
                         .orElse(ServerStats.NONE),
                 admission.state().record().counters().marks(),
                 OptionalLong.of(System.currentTimeMillis()),
+                parts.map(open -> open.steady().get()).orElse(SteadyTime.NONE),
                 running.map(open -> open.presence().get()),
                 Optional.empty(),
+                OptionalInt.empty(),
                 Optional.empty());
     }
 

@@ -1,7 +1,8 @@
 package io.paddock.server.ensemble;
 
-import io.paddock.command.ClusterMetadata;
+import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.FatalHandler;
+import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.SubmitOutcome;
 import io.paddock.server.config.LimitSettings;
@@ -11,6 +12,7 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.leader.EnsembleTime;
 import io.paddock.server.ensemble.leader.SessionDuties;
 import io.paddock.server.ensemble.leader.SessionIds;
+import io.paddock.server.ensemble.leader.TimeHost;
 import io.paddock.server.ensemble.leader.UnusedZnodes;
 import io.paddock.server.ensemble.lease.LeaseKeeper;
 import io.paddock.server.ensemble.lease.LeaseRule;
@@ -53,11 +55,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -129,7 +134,7 @@ public final class Replication {
         this.connections = connections;
         this.fatal = fatal;
         int tickMs = config.ensemble().tickTimeMs();
-        time = new EnsembleTime(membership.id(), tickMs, membership.peers(), this::metadata);
+        time = new EnsembleTime(membership.id(), tickMs, new Clocks());
         batcher = newBatcher(config, timer);
         wakeups = new ClientWakeups(published.lock());
         leadership = new Leadership(membership.id(), batcher, statistics, this::isObserver, onRoleChange);
@@ -145,7 +150,7 @@ public final class Replication {
         sessions = new SessionDuties(published, batcher, membership.owner(), statistics, rule, () -> expireSoon(timer));
         expiryThread = OnDemandThreads.atMost(1, new NamedThreads("expiry", fatal));
         ticks = newTicks(tickMs);
-        unused = new UnusedZnodes(published, batcher, membership.owner(), config.znodes(), time.log());
+        unused = new UnusedZnodes(published, batcher, membership.owner(), config.znodes(), time::ageMs);
         trial = trial(config.limits(), data, opener);
         restorer = new StateRestorer(data.unfinishedStore(), opener::openToFill, trial::take);
         long applied = published.machine().position().index();
@@ -175,7 +180,7 @@ public final class Replication {
                 new RaftLog(),
                 this::forward,
                 published::costOf,
-                time.log()::nowMs,
+                time,
                 timer::later,
                 statistics,
                 fault -> fatal.halt("cannot send writes to the leader any more", fault));
@@ -190,8 +195,53 @@ public final class Replication {
                 membership.listed().listed());
     }
 
-    private ClusterMetadata metadata() {
-        return published.machine().metadata();
+    private final class Clocks implements TimeHost {
+        @Override
+        public long clockMs() {
+            return System.currentTimeMillis();
+        }
+
+        @Override
+        public long nanos() {
+            return System.nanoTime();
+        }
+
+        @Override
+        public CoordinationMachine machine() {
+            return published.machine();
+        }
+
+        @Override
+        public Set<Integer> others() {
+            return raft.members().stream()
+                    .map(RaftMember::id)
+                    .filter(id -> id != membership.id())
+                    .collect(Collectors.toUnmodifiableSet());
+        }
+
+        @Override
+        public OptionalInt leader() {
+            return raft.leader();
+        }
+
+        @Override
+        public boolean leads() {
+            return batcher.leads();
+        }
+
+        @Override
+        public CompletionStage<Reading> read(int server) {
+            return membership
+                    .peers()
+                    .status(server)
+                    .thenApply(status -> new Reading(status.clockMs(), status.steady()));
+        }
+
+        @Override
+        public void propose(byte[] batch) {
+            // The next check sends it again.
+            var _ = proposer().test(batch);
+        }
     }
 
     private boolean isObserver() {
@@ -331,8 +381,8 @@ public final class Replication {
     private void startLeading(long term, long lastMs) {
         // Clients may write before the next tick, so this is the moment to find out.
         leadsNewEnsemble = FormatAgreement.isNew(published.machine());
-        time.lead(raft, lastMs);
-        new FirstEntry(raft, membership.peers(), time.log()::nowMs).submit(membership.id(), published.machine());
+        time.lead(term, lastMs);
+        new FirstEntry(raft, membership.peers(), time).submit(membership.id(), published.machine());
         sessions.startLeading(leases.startLeading(term));
         unused.startLeading(term);
     }

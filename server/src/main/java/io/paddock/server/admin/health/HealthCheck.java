@@ -161,7 +161,7 @@ final class HealthCheck {
                         Severity.WARNING,
                         "upgrade",
                         "All servers support format " + common + ", but the ensemble still writes format " + format
-                                + ".",
+                                + ", which lacks the record of moved addresses and of jumps of the clock.",
                         "When you will not return to the previous release, run the shell's `upgrade finalize`."))
                 : Optional.empty();
     }

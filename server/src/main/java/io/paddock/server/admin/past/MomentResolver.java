@@ -1,30 +1,58 @@
 package io.paddock.server.admin.past;
 
-import io.paddock.machine.Decision;
 import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.past.PastStatus;
-import io.paddock.server.admin.past.Timeline.Candidates;
-import io.paddock.server.ensemble.replica.LogReplayer;
-import io.paddock.server.storage.past.Base;
-import java.util.Optional;
 
-/** Replaces the times in a query by zxids, from a replay of a log that a wrong clock has written to. Owned by one thread. */
-final class MomentResolver implements LogReplayer.Observer {
+/** Replaces the times in a query by zxids, for a log that a wrong clock has written to. Owned by one thread. */
+final class MomentResolver {
     private final PastQuery query;
-    private final Base base;
-    private final Timeline at;
-    private final Timeline until;
+    private final long baseZxid;
+    private final Candidates at;
+    private final Candidates until;
 
-    /** @param base where the replay begins */
-    MomentResolver(PastQuery query, Base base) {
-        this.query = query;
-        this.base = base;
-        at = new Timeline(query.at().value());
-        until = new Timeline(query.until().value());
-        if (!base.isEmpty()) {
-            add(base.zxid(), base.timeMs());
+    /**
+     * A query that needs no {@link Timeline}.
+     *
+     * @param isWidened whether it lists changes that may lie outside the period that the user has asked for
+     */
+    record Resolved(PastQuery query, boolean isWidened) {}
+
+    /** The first and the last transaction that can have been the latest one at a moment. */
+    private static final class Candidates {
+        private final Moment wanted;
+        private long firstZxid;
+        private long lastZxid;
+        private boolean isComplete;
+
+        Candidates(Moment wanted) {
+            this.wanted = wanted;
+            isComplete = wanted.kind() != Moment.Kind.TIME;
         }
+
+        void add(long zxid, Timeline.Range moments) {
+            isComplete |= moments.low() > wanted.value();
+            if (!isComplete) {
+                firstZxid = moments.high() <= wanted.value() ? zxid : firstZxid;
+                lastZxid = zxid;
+            }
+        }
+
+        Moment momentOf(long zxid) {
+            return wanted.kind() == Moment.Kind.TIME ? Moment.ofZxid(zxid) : wanted;
+        }
+
+        boolean areSeveral() {
+            return firstZxid != lastZxid;
+        }
+    }
+
+    /** @param baseZxid where the replay begins */
+    MomentResolver(PastQuery query, long baseZxid) {
+        this.query = query;
+        this.baseZxid = baseZxid;
+        at = new Candidates(query.at());
+        until = new Candidates(query.until());
     }
 
     /** Returns whether a query depends on the times in the log. */
@@ -32,19 +60,15 @@ final class MomentResolver implements LogReplayer.Observer {
         return query.at().kind() == Moment.Kind.TIME || query.until().kind() == Moment.Kind.TIME;
     }
 
-    @Override
-    public void beforeStep(Decision.Step step, long timeMs) {
-        add(step.outcome().zxid(), timeMs);
+    /** Takes the next entry, with the last zxid after it and the moments at which it can have been written. */
+    void add(long zxid, Timeline.Range moments) {
+        at.add(zxid, moments);
+        until.add(zxid, moments);
     }
 
-    @Override
-    public void beforeRestore(long zxid, long timeMs) {
-        add(zxid, timeMs);
-    }
-
-    private void add(long zxid, long timeMs) {
-        at.add(zxid, timeMs);
-        until.add(zxid, timeMs);
+    /** Returns whether further entries would change nothing. */
+    boolean isComplete() {
+        return at.isComplete && until.isComplete;
     }
 
     /**
@@ -52,33 +76,23 @@ final class MomentResolver implements LogReplayer.Observer {
      *
      * @throws QueryRejectedException if it asks for znodes, and several states can be meant
      */
-    PastQuery finish(long nowMs) {
-        Optional<Candidates> begin = candidates(query.at(), at, nowMs);
-        if (query.kind().hasZnodes()) {
-            begin.filter(found -> found.firstZxid() != found.lastZxid()).ifPresent(this::reject);
+    Resolved finish() {
+        if (query.kind().hasZnodes() && at.areSeveral()) {
+            throw new QueryRejectedException(
+                    PastStatus.State.OUT_OF_REACH,
+                    "the log cannot resolve the moment " + query.at()
+                            + ", because a server's clock was wrong; choose a zxid from "
+                            + Moment.ofZxid(Math.max(baseZxid, at.firstZxid)) + " to " + Moment.ofZxid(at.lastZxid)
+                            + ", whose changes 'log' lists");
         }
-        return new PastQuery(
-                query.kind(),
-                query.path(),
-                begin.map(found -> Moment.ofZxid(found.firstZxid())).orElse(query.at()),
-                candidates(query.until(), until, nowMs)
-                        .map(found -> Moment.ofZxid(found.lastZxid()))
-                        .orElse(query.until()),
-                query.last(),
-                query.filter());
-    }
-
-    private static Optional<Candidates> candidates(Moment moment, Timeline timeline, long nowMs) {
-        return moment.kind() == Moment.Kind.TIME ? timeline.finish(nowMs) : Optional.empty();
-    }
-
-    private void reject(Candidates found) {
-        throw new QueryRejectedException(
-                PastStatus.State.OUT_OF_REACH,
-                "the log cannot resolve the moment " + query.at()
-                        + ", because a server's clock was wrong; choose a zxid from "
-                        + Moment.ofZxid(Math.max(base.zxid(), found.firstZxid())) + " to "
-                        + Moment.ofZxid(found.lastZxid())
-                        + ", whose changes 'log' lists");
+        return new Resolved(
+                new PastQuery(
+                        query.kind(),
+                        query.path(),
+                        at.momentOf(at.firstZxid),
+                        until.momentOf(until.lastZxid),
+                        query.last(),
+                        query.filter()),
+                query.kind() == PastQuery.Kind.LOG && (at.areSeveral() || until.areSeveral()));
     }
 }

@@ -1,5 +1,7 @@
 package io.paddock.server.admin.past;
 
+import io.paddock.command.ClockHistory;
+import io.paddock.command.ClusterMetadata;
 import io.paddock.command.Setback;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.past.Moment;
@@ -11,12 +13,14 @@ import io.paddock.path.ZnodePath;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.admin.operations.Sender;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.ensemble.leader.Present;
 import io.paddock.server.process.NamedThreads;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.request.pipeline.GrowthLimit;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.PrivateFiles;
+import io.paddock.server.storage.past.Base;
 import io.paddock.server.storage.past.PastKeeper;
 import io.paddock.store.Position;
 import java.io.BufferedOutputStream;
@@ -57,10 +61,14 @@ public final class PastReadings implements AutoCloseable {
     private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int STOP_SECONDS = 10;
 
+    /** A moment that is less far ahead means the present. */
+    private static final long CLIENT_AHEAD_MS_MAX = 60_000;
+
     private final ServerConfig config;
     private final PastKeeper past;
     private final Supplier<Position> present;
-    private final Supplier<Setback> setback;
+    private final Supplier<ClusterMetadata> metadata;
+    private final Supplier<Present> clocks;
     private final GrowthLimit disks;
     private final BooleanSupplier isPurging;
     private final ScheduledThreadPoolExecutor thread;
@@ -71,7 +79,8 @@ public final class PastReadings implements AutoCloseable {
             ServerConfig config,
             PastKeeper past,
             Supplier<Position> present,
-            Supplier<Setback> setback,
+            Supplier<ClusterMetadata> metadata,
+            Supplier<Present> clocks,
             GrowthLimit disks,
             BooleanSupplier isPurging,
             FatalHandler fatal) {
@@ -79,7 +88,8 @@ public final class PastReadings implements AutoCloseable {
         this.config = config;
         this.past = past;
         this.present = present;
-        this.setback = setback;
+        this.metadata = metadata;
+        this.clocks = clocks;
         this.disks = disks;
         this.thread = new ScheduledThreadPoolExecutor(
                 1, new NamedThreads("replay", fatal), new ThreadPoolExecutor.DiscardPolicy());
@@ -90,10 +100,11 @@ public final class PastReadings implements AutoCloseable {
     public Answer read(String argument, Sender sender) {
         Matcher followUp = FOLLOW_UP.matcher(argument);
         if (!followUp.matches()) {
-            Instant now = Instant.now();
+            Present asked = clocks.get();
+            Instant now = Instant.ofEpochMilli(asked.clockMs());
             return PastQuery.parse(argument, now)
                     .filter(query -> ZnodePath.isLegal(query.path()))
-                    .map(query -> begin(query, sender, viewer(sender, now)))
+                    .map(query -> begin(query, asked, sender, viewer(sender, now)))
                     .orElse(Answer.of(ErrorCode.BAD_ARGUMENTS));
         }
         Reading reading = open.get(Long.parseLong(followUp.group(1)));
@@ -118,7 +129,7 @@ public final class PastReadings implements AutoCloseable {
         }
     }
 
-    private Answer begin(PastQuery query, Sender sender, Viewer viewer) {
+    private Answer begin(PastQuery query, Present asked, Sender sender, Viewer viewer) {
         releaseIdle();
         if (open.values().stream()
                         .filter(other -> other.reader().isNamed() == sender.isNamed())
@@ -137,14 +148,14 @@ public final class PastReadings implements AutoCloseable {
                 sender,
                 past.files().data().replay());
         open.put(reading.id(), reading);
-        reading.runsAs(thread.submit(() -> run(reading, query, viewer)));
+        reading.runsAs(thread.submit(() -> run(reading, query, asked, viewer)));
         return Answer.of(reading.status().text());
     }
 
-    private void run(Reading reading, PastQuery query, Viewer viewer) {
+    private void run(Reading reading, PastQuery query, Present asked, Viewer viewer) {
         boolean hasResult = false;
         try {
-            Replay.Summary summary = replay(reading, query, viewer);
+            Replay.Summary summary = replay(reading, query, asked, viewer);
             hasResult = reading.end(State.DONE, summary);
         } catch (QueryRejectedException rejected) {
             reading.end(rejected.state(), rejected.getMessage());
@@ -161,7 +172,7 @@ public final class PastReadings implements AutoCloseable {
         }
     }
 
-    private Replay.Summary replay(Reading reading, PastQuery query, Viewer viewer)
+    private Replay.Summary replay(Reading reading, PastQuery query, Present asked, Viewer viewer)
             throws IOException, InterruptedException {
         Position now = present.get();
         requireReach(query, now);
@@ -175,33 +186,35 @@ public final class PastReadings implements AutoCloseable {
         };
         try (DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(reading.file())))) {
-            PastQuery resolved = query;
-            if (MomentResolver.hasTime(query) && mayHaveWrongTimes(now)) {
+            MomentResolver.Resolved resolved = new MomentResolver.Resolved(query, false);
+            if (MomentResolver.hasTime(query) && mayHaveWrongTimes(now, asked)) {
                 resolved = new Replay(past.files(), query, viewer, Optional.of(now), progress)
-                        .resolve(past.linkBase(Moment.BEGINNING, work.store(1)), work);
+                        .resolve(past.linkBase(Moment.BEGINNING, work.store(1)), work, asked);
             }
-            Replay.Summary summary = new Replay(past.files(), resolved, viewer, Optional.of(now), progress)
-                    .run(past.linkBase(resolved.at(), work.store(1)), work, record -> {
+            Replay.Summary summary = new Replay(past.files(), resolved.query(), viewer, Optional.of(now), progress)
+                    .run(past.linkBase(resolved.query().at(), work.store(1)), work, record -> {
                         requireWanted(reading);
                         write(record, out);
                     });
             return query.at().kind() == Moment.Kind.TIME && query.kind().hasZnodes()
                     ? new Replay.Summary(summary.zxid(), query.at().value(), summary.remark())
-                    : summary;
+                    : summary.of(resolved);
         } finally {
             DataDirectory.delete(scratch);
         }
     }
 
-    private boolean mayHaveWrongTimes(Position now) {
-        long nowMs = System.currentTimeMillis();
-        Setback last = setback.get();
-        // The oldest base can be older than the past itself.
-        long forgottenMs = nowMs - 2 * past.settings().spanMs();
-        boolean isRecent = Math.max(last.toMs(), last.returnedMs()) > forgottenMs
-                || (last.returnedMs() == 0 && nowMs >= last.fromMs());
-        return now.timeMs() - nowMs > Timeline.CLOCK_ERROR_MS
-                || (last.lengthMs() > Timeline.CLOCK_ERROR_MS && isRecent);
+    /** Spares an ensemble with correct clocks the search of its whole log. */
+    private boolean mayHaveWrongTimes(Position now, Present asked) {
+        ClusterMetadata known = metadata.get();
+        ClockHistory history = known.clock();
+        boolean hasJumped = history.isKnown()
+                ? !history.isSteadyAfter(past.oldest().map(Base::zxid).orElse(0L))
+                : known.doubtfulUntilMs() > 0;
+        long unrecordedMs = asked.steady().isKnown()
+                ? Math.abs(asked.clockMs() - asked.steady().ms() - history.skewMs())
+                : now.timeMs() - asked.clockMs();
+        return hasJumped || asked.isDoubtful() || unrecordedMs > Setback.IGNORED_MS;
     }
 
     /** A listed operator gets no more than a backup would give it. */
@@ -219,7 +232,7 @@ public final class PastReadings implements AutoCloseable {
                     State.OUT_OF_REACH, "this server keeps no past, because paddock.pastHours is 0");
         }
         long nowMs = Math.max(now.timeMs(), System.currentTimeMillis());
-        if (query.at().includes(now.zxid() + 1, nowMs + Timeline.CLOCK_ERROR_MS)) {
+        if (query.at().includes(now.zxid() + 1, nowMs + CLIENT_AHEAD_MS_MAX)) {
             throw new QueryRejectedException(
                     State.OUT_OF_REACH,
                     "the moment " + query.at() + " is in the future; this server is at " + Moment.ofTime(nowMs)

@@ -1,15 +1,20 @@
 package io.paddock.server.admin.past;
 
+import io.paddock.command.ClockHistory;
+import io.paddock.command.EntryCodec;
+import io.paddock.command.SteadyTime;
 import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.past.PastRecord;
 import io.paddock.past.PastStatus;
+import io.paddock.server.ensemble.leader.Present;
 import io.paddock.server.ensemble.replica.LogReplayer;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.past.Base;
 import io.paddock.server.storage.past.PastFiles;
 import io.paddock.store.Position;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +44,15 @@ public final class Replay {
      * @param zxid the last transaction in the znodes
      * @param remark describes what the result lacks, or is empty
      */
-    record Summary(long zxid, long timeMs, String remark) {}
+    record Summary(long zxid, long timeMs, String remark) {
+        /** Returns the summary with what a user must know about the resolution of the query's times. */
+        Summary of(MomentResolver.Resolved resolved) {
+            String widened = "a server's clock was wrong, so the list can include changes from outside that period";
+            return resolved.isWidened()
+                    ? new Summary(zxid, timeMs, remark.isEmpty() ? widened : remark + "; " + widened)
+                    : this;
+        }
+    }
 
     /**
      * @param present where a running server is; the log of a stopped one is read to its end
@@ -62,25 +75,53 @@ public final class Replay {
     public static String offline(PastFiles files, PastQuery query, Path scratch, Consumer<PastRecord> result)
             throws IOException, InterruptedException {
         DataDirectory work = new DataDirectory(scratch, scratch);
-        PastQuery resolved = query;
-        // The first time from a clock that was ahead would end the list.
-        if (query.until().kind() == Moment.Kind.TIME) {
+        MomentResolver.Resolved resolved = new MomentResolver.Resolved(query, false);
+        if (MomentResolver.hasTime(query)) {
             resolved = new Replay(files, query, Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
-                    .resolve(files.linkBase(Moment.BEGINNING, work.store(1)), work);
+                    .resolve(
+                            files.linkBase(Moment.BEGINNING, work.store(1)),
+                            work,
+                            Present.at(System.currentTimeMillis()));
         }
-        return new Replay(files, resolved, Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
-                .run(files.linkBase(resolved.at(), work.store(1)), work, result)
+        return new Replay(files, resolved.query(), Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
+                .run(files.linkBase(resolved.query().at(), work.store(1)), work, result)
+                .of(resolved)
                 .remark();
     }
 
     /** Returns the query with zxids in place of doubtful times. Replays like {@link #run}, and then empties {@code work}. */
-    PastQuery resolve(Base oldest, DataDirectory work) throws IOException, InterruptedException {
-        MomentResolver resolver = new MomentResolver(query, oldest);
+    MomentResolver.Resolved resolve(Base oldest, DataDirectory work, Present now)
+            throws IOException, InterruptedException {
+        MomentResolver.Resolved resolved;
         try (LogReplayer replica = replicaIn(work)) {
-            applyLog(oldest.index(), replica, resolver, () -> false);
+            resolved = resolve(oldest, replica, now);
         }
         DataDirectory.delete(work.store(work.newestStore()));
-        return resolver.finish(System.currentTimeMillis());
+        return resolved;
+    }
+
+    /** Reads the log twice, because a later jump changes the meaning of earlier times. */
+    private MomentResolver.Resolved resolve(Base oldest, LogReplayer replica, Present now)
+            throws IOException, InterruptedException {
+        ClockHistory history = replica.machine().metadata().clock();
+        Timeline timeline = new Timeline(
+                oldest.index(), oldest.timeMs(), new SteadyTime(history.run(), oldest.timeMs() - history.skewMs()));
+        readLog(
+                oldest.index(),
+                () -> false,
+                (entry, _, index) -> timeline.add(index, EntryCodec.decodeEntry(ByteBuffer.wrap(entry))));
+        if (timeline.finish(now)) {
+            return new MomentResolver.Resolved(query, false);
+        }
+        MomentResolver resolver = new MomentResolver(query, oldest.zxid());
+        if (!oldest.isEmpty()) {
+            resolver.add(oldest.zxid(), timeline.moments(oldest.index(), oldest.timeMs()));
+        }
+        readLog(oldest.index(), resolver::isComplete, (entry, term, index) -> {
+            replica.apply(entry, term, index, LogReplayer.Observer.NONE);
+            resolver.add(replica.zxid(), timeline.moments(index, EntryCodec.timeMsOf(ByteBuffer.wrap(entry), 0)));
+        });
+        return resolver.finish();
     }
 
     private LogReplayer replicaIn(DataDirectory work) throws IOException {
@@ -103,7 +144,10 @@ public final class Replay {
             Collector collector = query.kind() == PastQuery.Kind.LOG
                     ? new ChangeCollector(query, replica, viewer, result)
                     : new ZnodeCollector(query, replica, viewer, result);
-            applyLog(base.index(), replica, collector, collector::isComplete);
+            readLog(
+                    base.index(),
+                    collector::isComplete,
+                    (entry, term, index) -> replica.apply(entry, term, index, collector));
             verify(replica.position());
             Summary summary = collector.finish();
             return new Summary(
@@ -115,7 +159,11 @@ public final class Replay {
         }
     }
 
-    private void applyLog(long first, LogReplayer replica, LogReplayer.Observer observer, BooleanSupplier isComplete)
+    private interface EntryTaker {
+        void take(byte[] entry, long term, long index) throws IOException;
+    }
+
+    private void readLog(long first, BooleanSupplier isComplete, EntryTaker taker)
             throws IOException, InterruptedException {
         long last = present.map(Position::index).orElse(Long.MAX_VALUE);
         long applied = first;
@@ -123,7 +171,7 @@ public final class Replay {
         while (applied < last && !isComplete.getAsBoolean()) {
             long reached = files.log().read(applied, last, (entry, term, index) -> {
                 progress.accept((int) (100.0 * (index - first) / ((double) last - first)));
-                replica.apply(entry, term, index, observer);
+                taker.take(entry, term, index);
                 return !isComplete.getAsBoolean();
             });
             if (reached > applied) {

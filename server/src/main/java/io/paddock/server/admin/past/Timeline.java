@@ -1,113 +1,127 @@
 package io.paddock.server.admin.past;
 
+import io.paddock.command.ControlCodec;
+import io.paddock.command.Entry;
+import io.paddock.command.Setback;
+import io.paddock.command.SteadyTime;
+import io.paddock.server.ensemble.leader.Present;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
- * Finds the transaction for a time in a log that a wrong clock has written to. Owned by one thread.
+ * Tells when each entry of a log can have been written, if the present clock is correct. Owned by one thread.
  *
- * <p>Where the time goes back, a clock was either ahead before that point, or behind after it. A wrong stretch lies between that
- * point and a step forward of similar size. A log that is ahead of the present clock counts as one that goes back at its end.
+ * <p>The true time of an entry is its steady time plus the present skew, less the time for which the machines were
+ * suspended since. Each later jump forwards can have been such a suspension, or a change of the clock. The entry's own time
+ * stays possible too, because users copy times from the log.
+ *
+ * <p>No steady time measures a stop of all servers, or the time between two entries before format 9. The clock counts
+ * there, unless the log shows that it has jumped. The size of such a jump is unknown, so earlier entries lose that limit.
  */
 final class Timeline {
-    /** Smaller errors of a clock are tolerated. */
-    static final long CLOCK_ERROR_MS = 60_000;
+    /** Clocks that differ by no more than this are the same. */
+    private static final long TOLERANCE_MS = Setback.IGNORED_MS;
 
-    private final long wantedMs;
+    private static final long UNLIMITED_MS = Long.MAX_VALUE / 4;
+
     private final List<Stretch> stretches = new ArrayList<>();
-    private long zxid;
+    /** What must be added to the times of each stretch, at least and at most, by its first index. */
+    private final NavigableMap<Long, Range> errors = new TreeMap<>();
 
-    /** The first and the last transaction that can have been the latest one at the wanted time. */
-    record Candidates(long firstZxid, long lastZxid) {}
+    private long run;
+    private long lastMs;
+    private long highestMs;
 
-    /** A part of the log in which the time does not go back. */
-    private static final class Stretch {
-        private final long firstMs;
-        private long lastMs;
-        private long lastZxid;
+    /** From one number to another, including both. */
+    record Range(long low, long high) {}
 
-        /** The last transaction before the time passes the wanted one. */
-        private long reachedZxid;
+    /** Entries with the same skew, and how they follow the earlier ones. */
+    private record Stretch(long firstIndex, long skewMs, Link link) {}
 
-        private boolean hasPassed;
-
-        /** The longest step forward after the one that has passed the wanted time. */
-        private long laterStepMs;
-
-        /** The last transaction before a step that has undone the way back to this stretch, if that came after the wanted time. */
-        private long undoneZxid = -1;
-
-        Stretch(long firstMs, long beforeZxid) {
-            this.firstMs = firstMs;
-            lastMs = firstMs;
-            lastZxid = beforeZxid;
-            reachedZxid = beforeZxid;
-        }
+    private enum Link {
+        /** The steady time has measured it. */
+        MEASURED,
+        /** The wall clock has, so the earlier part may have ended with a correct clock, whatever came later. */
+        TRUSTED,
+        /** The clock has gone back, by at least as much as the log shows. */
+        SET_BACK,
+        /** The clock may have jumped in either direction. */
+        UNKNOWN
     }
 
-    Timeline(long wantedMs) {
-        this.wantedMs = wantedMs;
+    /** Begins at a state, which counts as an entry. */
+    Timeline(long index, long timeMs, SteadyTime steady) {
+        stretches.add(new Stretch(index, steady.isKnown() ? timeMs - steady.ms() : 0, Link.MEASURED));
+        run = steady.run();
+        lastMs = timeMs;
+        highestMs = timeMs;
     }
 
-    /** Takes the next transaction, or the state at which the replay begins. */
-    void add(long nextZxid, long timeMs) {
-        if (stretches.isEmpty() || timeMs < last().lastMs - CLOCK_ERROR_MS) {
-            stretches.add(new Stretch(timeMs, zxid));
-        }
-        Stretch stretch = last();
-        long stepMs = timeMs - stretch.lastMs;
-        if (stretch.hasPassed) {
-            stretch.laterStepMs = Math.max(stretch.laterStepMs, stepMs);
-        }
-        if (stretches.size() > 1 && timeMs > wantedMs) {
-            long leftMs = stretches.get(stretches.size() - 2).lastMs;
-            if (stretch.lastMs < leftMs && timeMs >= leftMs && isSimilar(stepMs, leftMs - stretch.firstMs)) {
-                stretch.undoneZxid = zxid;
-            }
-        }
-        stretch.hasPassed |= timeMs > wantedMs;
-        zxid = nextZxid;
-        stretch.reachedZxid = stretch.hasPassed ? stretch.reachedZxid : zxid;
-        stretch.lastZxid = zxid;
-        stretch.lastMs = Math.max(stretch.lastMs, timeMs);
+    /** Takes the next entry. */
+    void add(long index, Entry entry) {
+        add(index, entry.timeMs(), entry.steady(), ControlCodec.hasClockDoubt(entry));
     }
 
-    private Stretch last() {
-        return stretches.get(stretches.size() - 1);
+    private void add(long index, long timeMs, SteadyTime steady, boolean isDoubtful) {
+        long lastSkewMs = stretches.getLast().skewMs();
+        long skewMs = steady.isKnown() ? timeMs - steady.ms() : lastSkewMs;
+        Link link = isDoubtful ? Link.UNKNOWN : linkTo(timeMs, steady, skewMs - lastSkewMs);
+        boolean isSame = link == Link.MEASURED || (link == Link.TRUSTED && steady.run() == run);
+        if (!isSame || Math.abs(skewMs - lastSkewMs) > TOLERANCE_MS / 2) {
+            stretches.add(new Stretch(index, skewMs, link));
+        }
+        run = steady.run();
+        lastMs = timeMs;
+        highestMs = Math.max(highestMs, timeMs);
     }
 
-    /** The downtime around a wrong start makes the two steps differ. */
-    private static boolean isSimilar(long forwardMs, long backMs) {
-        return forwardMs >= backMs / 2;
+    private Link linkTo(long timeMs, SteadyTime steady, long jumpMs) {
+        if (steady.isKnown() && steady.run() == run) {
+            return Link.MEASURED;
+        }
+        if (timeMs < lastMs - TOLERANCE_MS || jumpMs < -TOLERANCE_MS) {
+            return Link.SET_BACK;
+        }
+        // If the clock has been behind since it went back, this is where it was corrected at the latest.
+        boolean returns = lastMs < highestMs - TOLERANCE_MS && timeMs >= highestMs - TOLERANCE_MS;
+        return returns ? Link.UNKNOWN : Link.TRUSTED;
     }
 
-    /** Returns the candidates after the last transaction, or nothing if the times in the log can be taken as they are. */
-    Optional<Candidates> finish(long nowMs) {
-        if (stretches.isEmpty() || wantedMs > nowMs + CLOCK_ERROR_MS) {
-            return Optional.empty();
+    /** Ends the log. Returns whether all its times can be taken as they are. */
+    boolean finish(Present present) {
+        add(Long.MAX_VALUE, present.clockMs(), present.steady(), present.isDoubtful());
+        long lowMs = stretches.getLast().skewMs();
+        long highMs = lowMs;
+        long nextMs = lowMs;
+        boolean isExact = true;
+        Link next = Link.MEASURED;
+        for (Stretch stretch : stretches.reversed()) {
+            long ownMs = stretch.skewMs();
+            long suspendedMs = nextMs - ownMs > TOLERANCE_MS ? nextMs - ownMs : 0;
+            lowMs = next == Link.SET_BACK || next == Link.UNKNOWN
+                    ? -UNLIMITED_MS
+                    : Math.min(lowMs - suspendedMs, ownMs);
+            highMs = switch (next) {
+                case MEASURED -> highMs;
+                case TRUSTED, SET_BACK -> Math.max(highMs, ownMs);
+                case UNKNOWN -> UNLIMITED_MS;
+            };
+            Range error = new Range(
+                    ownMs - lowMs > TOLERANCE_MS ? lowMs - ownMs : 0,
+                    highMs - ownMs > TOLERANCE_MS ? highMs - ownMs : 0);
+            errors.put(stretch.firstIndex(), error);
+            isExact &= error.low() == 0 && error.high() == 0;
+            next = stretch.link();
+            nextMs = ownMs;
         }
-        if (nowMs < last().lastMs - CLOCK_ERROR_MS) {
-            add(zxid, nowMs);
-        }
-        if (stretches.size() == 1) {
-            return Optional.empty();
-        }
-        int index = stretches.size() - 1;
-        while (index > 0 && stretches.get(index).firstMs > wantedMs) {
-            index--;
-        }
-        Stretch stretch = stretches.get(index);
-        long firstZxid = stretch.reachedZxid;
-        long lastZxid = stretch.reachedZxid;
-        if (stretch.undoneZxid >= 0) {
-            firstZxid = stretches.get(index - 1).reachedZxid;
-            lastZxid = Math.max(lastZxid, stretch.undoneZxid);
-        }
-        if (index + 1 < stretches.size()
-                && !isSimilar(stretch.laterStepMs, stretch.lastMs - stretches.get(index + 1).firstMs)) {
-            lastZxid = stretch.lastZxid;
-        }
-        return Optional.of(new Candidates(firstZxid, lastZxid));
+        return isExact;
+    }
+
+    /** Returns the earliest and the latest moment of the entry with this index and time. Call {@link #finish} first. */
+    Range moments(long index, long timeMs) {
+        Range error = errors.floorEntry(index).getValue();
+        return new Range(timeMs + error.low(), timeMs + error.high());
     }
 }

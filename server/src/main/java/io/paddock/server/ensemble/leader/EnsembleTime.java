@@ -1,63 +1,210 @@
 package io.paddock.server.ensemble.leader;
 
-import io.paddock.command.ClusterMetadata;
+import io.paddock.command.ClockHistory;
+import io.paddock.command.ControlCodec;
+import io.paddock.command.ControlRecord;
+import io.paddock.command.EntryCodec;
+import io.paddock.command.FormatFeature;
 import io.paddock.command.Setback;
-import io.paddock.raft.RaftMember;
-import io.paddock.raft.RaftNode;
-import io.paddock.server.ensemble.peer.PeerChannel;
-import io.paddock.server.ensemble.protocol.PeerStatus;
-import java.util.Set;
+import io.paddock.command.SteadyTime;
+import io.paddock.machine.CoordinationMachine;
+import io.paddock.server.request.write.EntryClock;
+import io.paddock.tree.ZnodeStat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** The time that this server writes into the log as the leader, based on its clock and those of the other servers. Any thread. */
-public final class EnsembleTime {
+/**
+ * The times that this server writes into the log as the leader, based on its clocks and those of the other servers. An
+ * entry has a wall time for the znodes ({@link LogClock}), and a steady time for their ages ({@link SteadyClock}). Any thread.
+ */
+public final class EnsembleTime implements EntryClock {
 
     /** The time that a new leader waits for the clocks of the others. */
     private static final long WAIT_TIMEOUT_MS = 200;
 
-    private final int self;
+    /** The other servers need this long to tell a new leader of a jump that it has missed, see {@link JumpWitness}. */
+    private static final int REPORT_TICKS = 3;
+
+    /** Has no effect in that format, and serves to get an entry written. */
+    private static final ControlRecord MARK = new ControlRecord.RequestFormat(FormatFeature.CLOCK_JUMPS.since());
+
+    private final int tickMs;
+    private final TimeHost host;
     private final ServerClocks clocks;
     private final LogClock log;
-    private final Supplier<ClusterMetadata> metadata;
+    private final SteadyClock steady;
+    private final JumpWitness witness;
+    private volatile long ledSinceMs;
+
+    /** The last doubt that this server has found in the state. */
+    private final AtomicLong knownDoubtMs = new AtomicLong();
+
+    private record Stamp(long timeMs, SteadyTime steady) {}
 
     /**
      * @param self this server's id
      * @param tickMs {@code tickTime}: clocks that differ by less are the same
-     * @param peers asks the other servers for theirs
      */
-    public EnsembleTime(int self, int tickMs, PeerChannel peers, Supplier<ClusterMetadata> metadata) {
-        this.self = self;
-        this.metadata = metadata;
-        this.clocks = new ServerClocks(
-                self,
-                System::currentTimeMillis,
-                System::nanoTime,
-                tickMs,
-                server -> peers.status(server).thenApply(PeerStatus::clockMs));
-        this.log = new LogClock(clocks::nowMs, System::nanoTime, tickMs, clocks::isConfirmed, metadata);
+    public EnsembleTime(int self, int tickMs, TimeHost host) {
+        this.tickMs = tickMs;
+        this.host = host;
+        this.clocks = new ServerClocks(self, host::clockMs, host::nanos, tickMs, this::read);
+        this.log = new LogClock(clocks::nowMs, host::nanos, tickMs, clocks::isConfirmed);
+        this.witness = new JumpWitness(
+                clocks::nowMs, this::monotonicMs, () -> host.machine().metadata());
+        this.steady = new SteadyClock(this::monotonicMs, () -> witness.doubt(0));
     }
 
-    /** See {@link LogClock}. */
-    public LogClock log() {
-        return log;
+    private long monotonicMs() {
+        return Math.floorDiv(host.nanos(), TimeUnit.MILLISECONDS.toNanos(1));
+    }
+
+    private ClockHistory history() {
+        return host.machine().metadata().clock();
+    }
+
+    private CompletionStage<OptionalLong> read(int server) {
+        long askedMs = monotonicMs();
+        return host.read(server).thenApply(reading -> {
+            if (!host.leads()) {
+                steady.hear(reading.steady(), askedMs, host.leader().equals(OptionalInt.of(server)));
+            }
+            return reading.clockMs();
+        });
     }
 
     /** This server becomes the leader. {@code lastMs} is the latest time in the log. May wait for the clocks of the others. */
-    public void lead(RaftNode raft, long lastMs) {
-        clocks.awaitFirst(others(raft), WAIT_TIMEOUT_MS);
+    public void lead(long term, long lastMs) {
+        if (lacksCount() || isJump(clocks.nowMs(), currentCount()) || lastMs - clocks.nowMs() > tickMs) {
+            clocks.outdate();
+        }
+        clocks.awaitFirst(host.others(), WAIT_TIMEOUT_MS);
         log.lead(lastMs);
+        steady.lead(term);
+        ledSinceMs = monotonicMs();
     }
 
-    /** Reads the clocks of the others if one is unknown. The timer's thread. */
-    public void complete(RaftNode raft) {
-        clocks.look(others(raft), raft.leader());
+    private SteadyTime currentCount() {
+        SteadyTime count = steady.now();
+        return history().isKnown() && count.run() >= history().run() ? count : SteadyTime.NONE;
+    }
+
+    private boolean lacksCount() {
+        return history().isKnown() && !currentCount().isKnown();
+    }
+
+    private boolean isJump(long timeMs, SteadyTime count) {
+        return count.isKnown() && Math.abs(timeMs - count.ms() - history().skewMs()) > Setback.IGNORED_MS;
+    }
+
+    @Override
+    public long nowMs() {
+        return log.nowMs();
+    }
+
+    @Override
+    public byte[] stamp(List<byte[]> batches) {
+        Stamp stamp = next();
+        Optional<ControlRecord> doubt = witness.unrecorded();
+        if (doubt.isEmpty()) {
+            return EntryCodec.encodeEntry(stamp.timeMs(), stamp.steady(), batches);
+        }
+        List<byte[]> all = new ArrayList<>(batches);
+        all.add(ControlCodec.encode(doubt.get()));
+        return EntryCodec.encodeEntry(stamp.timeMs(), stamp.steady(), all);
+    }
+
+    private Stamp next() {
+        CoordinationMachine state = host.machine();
+        ClockHistory history = state.metadata().clock();
+        long readMs = monotonicMs();
+        long timeMs = log.nowMs();
+        if (!history.isKnown()) {
+            witness.look();
+            // The first steady time fixes which earlier times are doubtful.
+            if (!FormatFeature.CLOCK_JUMPS.isIn(state.format())
+                    || witness.unrecorded().isPresent()) {
+                return new Stamp(timeMs, SteadyTime.NONE);
+            }
+        }
+        return new Stamp(
+                timeMs, steady.next(timeMs, readMs, history, state.position().timeMs()));
+    }
+
+    /** Returns how long ago a znode was last written, at least. Only for the leader. */
+    public long ageMs(ZnodeStat stat) {
+        ClockHistory history = history();
+        Stamp now = next();
+        if (history.isKnown()) {
+            return now.steady().ms() - history.writtenMs(stat.mzxid(), stat.mtimeMs());
+        }
+        long ageMs = witness.ageMs(stat.mtimeMs(), now.timeMs());
+        return monotonicMs() - ledSinceMs < (long) REPORT_TICKS * tickMs ? 0 : ageMs;
+    }
+
+    /** Reads the clocks of the others if one is unknown, and gets a jump into the log though nobody writes. The timer's thread. */
+    public void check() {
+        if (lacksCount()) {
+            clocks.outdate();
+        }
+        clocks.look(host.others(), host.leader());
+        if (host.leads() && needsEntry(next())) {
+            host.propose(ControlCodec.encode(MARK));
+        }
+        lookAsWitness();
+        witness.unrecorded().map(ControlCodec::encode).ifPresent(host::propose);
+    }
+
+    private boolean needsEntry(Stamp now) {
+        return history().isKnown()
+                ? isJump(now.timeMs(), now.steady())
+                : now.steady().isKnown() && host.machine().lastZxid() > 0;
+    }
+
+    private void lookAsWitness() {
+        long doubtMs = host.machine().metadata().clockDoubtMs();
+        if (knownDoubtMs.getAndSet(doubtMs) != doubtMs) {
+            clocks.outdate();
+        }
+        if (history().isKnown()) {
+            return;
+        }
+        if (clocks.isConfirmed()) {
+            witness.look();
+        } else {
+            // A clock that nobody confirms says nothing about the leader's, and may hide a jump.
+            clocks.outdate();
+        }
     }
 
     /** Reads the clocks of the others, with new requests for their statuses. The timer's thread. */
-    public void compare(RaftNode raft) {
-        clocks.compare(others(raft), raft.leader());
+    public void compare() {
+        clocks.compare(host.others(), host.leader());
+    }
+
+    /** Returns this server's count, for the other servers. */
+    public SteadyTime steadyTime() {
+        return steady.now();
+    }
+
+    /** Returns the present, for a query about the past. */
+    public Present present() {
+        lookAsWitness();
+        SteadyTime count = currentCount();
+        long clockMs = host.clockMs();
+        long apartMs = Math.max(
+                Math.abs(clocks.aheadMs()),
+                Math.abs(clocks.aheadOfMs(host.leader().orElse(-1))));
+        boolean differs = !count.isKnown() && apartMs > Math.max(tickMs, Setback.IGNORED_MS);
+        boolean isStale = !history().isKnown() && clocks.isOutdated();
+        return new Present(
+                clockMs, count, differs || isStale || witness.unrecorded().isPresent());
     }
 
     /** See {@link ServerClocks#aheadMs}. */
@@ -72,15 +219,8 @@ public final class EnsembleTime {
 
     /** Returns by how much the time of the log has gone back within the last day, or 0. */
     public long recentSetbackMs() {
-        Setback last = metadata.get().setback();
+        Setback last = host.machine().metadata().setback();
         long agoMs = clocks.nowMs() - Math.max(last.toMs(), last.returnedMs());
         return agoMs < TimeUnit.DAYS.toMillis(1) ? last.lengthMs() : 0;
-    }
-
-    private Set<Integer> others(RaftNode raft) {
-        return raft.members().stream()
-                .map(RaftMember::id)
-                .filter(id -> id != self)
-                .collect(Collectors.toUnmodifiableSet());
     }
 }

@@ -46,6 +46,19 @@ public final class ServerClocks {
      */
     private final Map<Integer, Long> offsets = new ConcurrentHashMap<>();
 
+    /**
+     * For each server that has answered the last request, this server's own offset at that time. An older reading still
+     * counts for the median, but does not confirm a clock.
+     */
+    private final Map<Integer, Long> witnesses = new ConcurrentHashMap<>();
+
+    /** This server's own offset when the last reading began. */
+    @GuardedBy("this")
+    private long readOwnMs;
+
+    @GuardedBy("this")
+    private boolean isOutdated;
+
     @GuardedBy("this")
     private final Set<Integer> differing = new TreeSet<>();
 
@@ -84,26 +97,46 @@ public final class ServerClocks {
         this.toleranceMs = toleranceMs;
         this.reader = reader;
         this.readNanos = nanos.getAsLong() - PAUSE_NANOS;
+        this.readOwnMs = ownOffsetMs();
     }
 
     /**
-     * Like {@link #compare}, but only if a clock is unknown or the last reading is old.
+     * Like {@link #compare}, but only if a clock is unknown, this server's has jumped, or the last reading is old.
      *
      * @param others the ids of the other members
      * @param leader for the log message
      */
     public synchronized void look(Set<Integer> others, OptionalInt leader) {
         isAlone = others.isEmpty();
-        boolean isComplete = offsets.keySet().containsAll(others);
-        if (nanos.getAsLong() - readNanos >= (isComplete ? PAUSE_NANOS : retryNanos)) {
+        boolean isComplete = offsets.keySet().containsAll(others) && !isOutdated;
+        if (hasJumpedSince(readOwnMs) || nanos.getAsLong() - readNanos >= (isComplete ? PAUSE_NANOS : retryNanos)) {
             compare(others, leader);
         }
+    }
+
+    /** Makes {@link #look} and {@link #awaitFirst} treat the other clocks as unknown, until they are read again. */
+    public synchronized void outdate() {
+        isOutdated = true;
+    }
+
+    /** Returns whether the reading that {@link #outdate} has asked for is still to come. */
+    synchronized boolean isOutdated() {
+        return isOutdated;
+    }
+
+    private long ownOffsetMs() {
+        return clockMs.getAsLong() - TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
+    }
+
+    private boolean hasJumpedSince(long offsetMs) {
+        return Math.abs(ownOffsetMs() - offsetMs) > toleranceMs;
     }
 
     /** Logs the result of the last reading, if that has ended, and reads the clocks of the other servers again. */
     public synchronized void compare(Set<Integer> others, OptionalInt leader) {
         if (reading.isDone()) {
             offsets.keySet().retainAll(others);
+            witnesses.keySet().retainAll(others);
             report(leader);
             retryNanos = wasSlow ? Math.min(PAUSE_NANOS, 2 * retryNanos) : SHORT_PAUSE_NANOS;
             readAll(others);
@@ -113,30 +146,35 @@ public final class ServerClocks {
     @GuardedBy("this")
     private void readAll(Set<Integer> others) {
         readNanos = nanos.getAsLong();
+        readOwnMs = ownOffsetMs();
+        isOutdated = false;
         wasSlow = false;
         reading = CompletableFuture.allOf(others.stream().map(this::read).toArray(CompletableFuture[]::new));
     }
 
     private CompletableFuture<Void> read(int server) {
+        long ownMs = ownOffsetMs();
         long begin = nanos.getAsLong();
         return reader.apply(server).toCompletableFuture().handle((clock, failure) -> {
             long tookMs = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - begin);
+            witnesses.remove(server);
             if (tookMs > toleranceMs / 2) {
                 // A slow answer is useless, because the clock may have been read at any moment in between.
                 wasSlow = true;
             } else if (failure == null && clock.isPresent()) {
                 offsets.put(server, clock.getAsLong() - TimeUnit.NANOSECONDS.toMillis(begin) - tookMs / 2);
+                witnesses.put(server, ownMs);
             }
             return null;
         });
     }
 
-    /** Reads the clocks of the other servers unless some are known. Waits for the answers up to {@code timeoutMs}. */
+    /** Reads the clocks of the other servers unless some are known and current. Waits for the answers up to {@code timeoutMs}. */
     public void awaitFirst(Set<Integer> others, long timeoutMs) {
         CompletableFuture<Void> first;
         isAlone = others.isEmpty();
         synchronized (this) {
-            if (!offsets.isEmpty() || others.isEmpty()) {
+            if (others.isEmpty() || !(offsets.isEmpty() || isOutdated || hasJumpedSince(readOwnMs))) {
                 return;
             }
             readAll(others);
@@ -166,8 +204,11 @@ public final class ServerClocks {
     public boolean isConfirmed() {
         long nowMs = nowMs();
         Map<Integer, Long> others = clocks(nowMs);
-        others.remove(self);
-        return isAlone || others.values().stream().anyMatch(clock -> Math.abs(clock - nowMs) <= toleranceMs);
+        return isAlone
+                || witnesses.entrySet().stream()
+                        .filter(witness -> !hasJumpedSince(witness.getValue()))
+                        .map(witness -> others.get(witness.getKey()))
+                        .anyMatch(clock -> clock != null && Math.abs(clock - nowMs) <= toleranceMs);
     }
 
     /** Returns by how much this server's clock is ahead of the median of the others; 0 if none is known. */
@@ -176,6 +217,12 @@ public final class ServerClocks {
         Map<Integer, Long> others = clocks(own);
         others.remove(self);
         return others.isEmpty() ? 0 : own - middle(new ArrayList<>(others.values()), own);
+    }
+
+    /** Returns by how much this server's clock is ahead of another one; 0 if that is unknown. */
+    long aheadOfMs(int server) {
+        long own = clockMs.getAsLong();
+        return own - clocks(own).getOrDefault(server, own);
     }
 
     private Map<Integer, Long> clocks(long own) {

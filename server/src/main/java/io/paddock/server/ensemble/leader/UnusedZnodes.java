@@ -7,10 +7,12 @@ import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.ServerRequester;
 import io.paddock.server.request.write.WriteBatcher;
 import io.paddock.session.Owner;
+import io.paddock.tree.ZnodeStat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +27,7 @@ public final class UnusedZnodes {
     private final Owner self;
     private final ZnodeSettings settings;
     private final Set<String> removing = ConcurrentHashMap.newKeySet();
-    private final LogClock clock;
+    private final ToLongFunction<ZnodeStat> ageMs;
     private final RemovalBudget budget;
     private long sweptNanos = System.nanoTime();
     /** Whether the last sweep reached its limit, so that the next one must not wait for the whole interval. */
@@ -36,11 +38,15 @@ public final class UnusedZnodes {
 
     /**
      * @param self this server, as the requester of its own writes
-     * @param clock for the ages of znodes
+     * @param ageMs see {@link EnsembleTime#ageMs}
      */
     public UnusedZnodes(
-            PublishedState published, WriteBatcher batcher, Owner self, ZnodeSettings settings, LogClock clock) {
-        this.clock = clock;
+            PublishedState published,
+            WriteBatcher batcher,
+            Owner self,
+            ZnodeSettings settings,
+            ToLongFunction<ZnodeStat> ageMs) {
+        this.ageMs = ageMs;
         this.budget = new RemovalBudget(settings.containerRemovalsPerMinuteMax());
         this.published = published;
         this.batcher = batcher;
@@ -68,7 +74,7 @@ public final class UnusedZnodes {
         sweptNanos = System.nanoTime();
         long sweptTerm = term;
         int limit = budget.after(sinceMs);
-        List<String> unused = published.machine().unused(clock::ageMs, settings.containerNeverUsedMs(), limit);
+        List<String> unused = published.machine().unused(ageMs, settings.containerNeverUsedMs(), limit);
         isMore = unused.size() == limit;
         for (String path : unused) {
             if (removing.add(path)) {

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.protocol;
 
+import io.paddock.command.SteadyTime;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.request.state.DigestHistory.Sample;
@@ -19,6 +20,7 @@ import java.util.OptionalLong;
  * @param stats for operators
  * @param marks the mark that each other server may record, by its id
  * @param clockMs its clock, in ms since 1970
+ * @param steady its count of the ensemble's steady time
  * @param presence whether the others can rely on it; only running servers report that
  * @param askerHost the host at which it finds the server that asks
  * @param askerPort the peer port at which it fails to reach that server
@@ -31,6 +33,7 @@ public record PeerStatus(
         ServerStats stats,
         Map<Integer, Long> marks,
         OptionalLong clockMs,
+        SteadyTime steady,
         Optional<Presence> presence,
         Optional<String> askerHost,
         OptionalInt askerPort,
@@ -41,7 +44,7 @@ public record PeerStatus(
         marks = Map.copyOf(marks);
     }
 
-    /** Creates a status without the port. */
+    /** Creates a status without the steady time and the port. */
     public PeerStatus(
             Optional<Release> release,
             Optional<PeerReport> report,
@@ -52,7 +55,18 @@ public record PeerStatus(
             Optional<Presence> presence,
             Optional<String> askerHost,
             Optional<PeerAnswer> answer) {
-        this(release, report, digests, stats, marks, clockMs, presence, askerHost, OptionalInt.empty(), answer);
+        this(
+                release,
+                report,
+                digests,
+                stats,
+                marks,
+                clockMs,
+                SteadyTime.NONE,
+                presence,
+                askerHost,
+                OptionalInt.empty(),
+                answer);
     }
 
     /** Creates a status without the presence and the host. */
@@ -106,11 +120,22 @@ public record PeerStatus(
     /** Returns the status for a server that this one finds at {@code host}. */
     public PeerStatus forAskerAt(Optional<String> host, PeerAnswer toAsker) {
         return new PeerStatus(
-                release, report, digests, stats, marks, clockMs, presence, host, askerPort, Optional.of(toAsker));
+                release,
+                report,
+                digests,
+                stats,
+                marks,
+                clockMs,
+                steady,
+                presence,
+                host,
+                askerPort,
+                Optional.of(toAsker));
     }
 
     /** Returns the status for a server that this one fails to reach at this peer port. */
     public PeerStatus withAskerPort(OptionalInt port) {
-        return new PeerStatus(release, report, digests, stats, marks, clockMs, presence, askerHost, port, answer);
+        return new PeerStatus(
+                release, report, digests, stats, marks, clockMs, steady, presence, askerHost, port, answer);
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.protocol;
 
+import io.paddock.command.SteadyTime;
 import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.protocol.PeerReport.Phase;
 import io.paddock.server.request.state.DigestHistory.Sample;
@@ -39,6 +40,7 @@ public final class PeerStatusCodec {
     private static final String ANSWER = "admission ";
     private static final Pattern MARK = line("mark (\\d{1,9}) (\\d{1,18})$");
     private static final Pattern CLOCK = line("clock (\\d{1,18})$");
+    private static final Pattern STEADY = line("steady (\\d{1,18}) (-?\\d{1,18})$");
     private static final Pattern PRESENCE = line("ready=(\\w+) intent=(\\w+) changing=(\\w+) committed=(-?\\d{1,18})");
 
     private static final Pattern ASKER_HOST = line("your-host (\\S{1,255})$");
@@ -62,6 +64,9 @@ public final class PeerStatusCodec {
         status.report().ifPresent(report -> lines.add(encode(report)));
         new TreeMap<>(status.marks()).forEach((server, mark) -> lines.add("mark " + server + " " + mark));
         status.clockMs().ifPresent(clockMs -> lines.add("clock " + clockMs));
+        if (status.steady().isKnown()) {
+            lines.add("steady " + status.steady().run() + " " + status.steady().ms());
+        }
         status.presence()
                 .ifPresent(presence -> lines.add(
                         "ready=" + presence.isReady() + " intent=" + WireNames.of(presence.intent()) + " changing="
@@ -108,6 +113,10 @@ public final class PeerStatusCodec {
         all(MARK, rest).forEach(line -> marks.put(Integer.valueOf(line.group(1)), number(line, 2)));
         OptionalLong clockMs =
                 all(CLOCK, rest).mapToLong(line -> number(line, 1)).findFirst();
+        SteadyTime steady = all(STEADY, rest)
+                .map(line -> new SteadyTime(number(line, 1), number(line, 2)))
+                .findFirst()
+                .orElse(SteadyTime.NONE);
         Optional<Presence> presence =
                 all(PRESENCE, rest).flatMap(line -> presence(line).stream()).findFirst();
         Optional<String> askerHost =
@@ -125,6 +134,7 @@ public final class PeerStatusCodec {
                 ServerStatsCodec.decode(stats),
                 marks,
                 clockMs,
+                steady,
                 presence,
                 askerHost,
                 askerPort,

@@ -182,6 +182,7 @@ public final class FatalEntries {
     static Entry withoutEffects(Entry entry) {
         return new Entry(
                 entry.timeMs(),
+                entry.steady(),
                 entry.batches().stream()
                         .map(batch -> new Batch(
                                 batch.server(),

@@ -4,13 +4,13 @@ import io.paddock.command.BatchHead;
 import io.paddock.command.CommandCodec;
 import io.paddock.command.EntryCodec;
 import io.paddock.server.request.write.UnappliedBatches.Unapplied;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -31,7 +31,7 @@ final class EntryProposer {
 
     private final BatchSettings settings;
     private final EntryLog log;
-    private final LongSupplier clockMs;
+    private final EntryClock clock;
     private final Runnable onApplied;
     private final Runnable onFailed;
     private final ForwardedBatches forwarded = new ForwardedBatches();
@@ -54,17 +54,17 @@ final class EntryProposer {
      */
     private boolean isOwnFirst;
 
-    /** When the last entry was submitted, by {@link #clockMs}, which can go back. */
+    /** When the last entry was submitted, by {@link #clock}, which can go back. */
     private long submittedMs;
 
     /**
      * @param onApplied runs after an entry was applied
      * @param onFailed runs if the outcome of an entry is unknown
      */
-    EntryProposer(BatchSettings settings, EntryLog log, LongSupplier clockMs, Runnable onApplied, Runnable onFailed) {
+    EntryProposer(BatchSettings settings, EntryLog log, EntryClock clock, Runnable onApplied, Runnable onFailed) {
         this.settings = settings;
         this.log = log;
-        this.clockMs = clockMs;
+        this.clock = clock;
         this.onApplied = onApplied;
         this.onFailed = onFailed;
     }
@@ -117,8 +117,7 @@ final class EntryProposer {
                 || (inFlight < IN_FLIGHT_MAX && waitingBytes.get() >= settings.entryBytesMax())) {
             return true;
         }
-        return Math.abs(clockMs.getAsLong() - submittedMs) >= LONG_MS
-                && (inFlight < IN_FLIGHT_MAX || awaitsOnlyApply());
+        return Math.abs(clock.nowMs() - submittedMs) >= LONG_MS && (inFlight < IN_FLIGHT_MAX || awaitsOnlyApply());
     }
 
     /** Returns whether other servers can go on while this one is still applying, which may wait for its disk. */
@@ -209,8 +208,8 @@ final class EntryProposer {
     private void submit(long term, List<byte[]> batches, int writes) {
         entriesInFlight.incrementAndGet();
         coalescing.left(writes, System.nanoTime());
-        submittedMs = clockMs.getAsLong();
-        byte[] entry = EntryCodec.encodeEntry(submittedMs, batches);
+        byte[] entry = clock.stamp(batches);
+        submittedMs = EntryCodec.timeMsOf(ByteBuffer.wrap(entry), 0);
         int bytes = entry.length;
         entryBytesInFlight.addAndGet(bytes);
         log.submit(term, entry, wasApplied -> {

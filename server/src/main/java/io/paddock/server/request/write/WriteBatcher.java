@@ -19,7 +19,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -112,7 +111,7 @@ public final class WriteBatcher implements Runnable {
      * Creates a batcher without a leader.
      *
      * @param costs estimates how much more a request costs than an ordinary write
-     * @param clockMs the time for log entries, in ms since 1970
+     * @param clock the time for log entries
      * @param fatal called after a failure that would block all writes
      */
     public WriteBatcher(
@@ -120,7 +119,7 @@ public final class WriteBatcher implements Runnable {
             EntryLog log,
             LeaderChannel leader,
             ToLongFunction<Request> costs,
-            LongSupplier clockMs,
+            EntryClock clock,
             Later later,
             ServerStatistics statistics,
             Consumer<Throwable> fatal) {
@@ -128,7 +127,7 @@ public final class WriteBatcher implements Runnable {
         this.log = log;
         this.leader = leader;
         this.costs = costs;
-        this.proposer = new EntryProposer(settings, log, clockMs, this, this::refused);
+        this.proposer = new EntryProposer(settings, log, clock, this, this::refused);
         this.later = later;
         ObjLongConsumer<Runnable> scheduler = (task, delayNanos) -> later.in(delayNanos, task);
         this.retryPause = new SingleTimer(scheduler, this);

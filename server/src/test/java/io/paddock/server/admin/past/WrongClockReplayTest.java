@@ -13,6 +13,7 @@ import io.paddock.command.Request;
 import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.past.PastRecord;
+import io.paddock.server.ensemble.leader.Present;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.past.PastFiles;
 import io.paddock.session.Owner;
@@ -47,13 +48,12 @@ final class WrongClockReplayTest {
 
     @ParameterizedTest
     @ValueSource(ints = {7, 8})
-    void aMomentBeforeTheWrongStartIsResolvedAndOneAroundItIsRejected(int format) throws Exception {
+    void aMomentBeforeAJumpOfUnknownSizeIsRejected(int format) throws Exception {
         PastFiles files = write(format);
 
-        assertThat(zxidAt(files, 45)).isEqualTo(SESSION_ZXID + 1);
         assertThatThrownBy(() -> zxidAt(files, 25))
                 .isInstanceOf(QueryRejectedException.class)
-                .hasMessageContaining("choose a zxid from 0x100000003 to 0x10000000" + (format == 7 ? 6 : 4));
+                .hasMessageContaining("choose a zxid from 0x100000003 to 0x100000004");
     }
 
     @Test
@@ -66,9 +66,11 @@ final class WrongClockReplayTest {
         PastQuery query = new PastQuery(PastQuery.Kind.LOG, "/", ago(45), ago(15), 0);
         List<Long> zxids = new ArrayList<>();
 
-        Replay.offline(write(8), query, scratch(), record -> zxids.add(((PastRecord.Changed) record).zxid()));
+        String remark =
+                Replay.offline(write(8), query, scratch(), record -> zxids.add(((PastRecord.Changed) record).zxid()));
 
         assertThat(zxids).containsExactly(SESSION_ZXID + 2, SESSION_ZXID + 3, SESSION_ZXID + 4);
+        assertThat(remark).contains("changes from outside that period");
     }
 
     private long zxidAt(PastFiles files, int minutesAgo) throws IOException, InterruptedException {
@@ -76,7 +78,8 @@ final class WrongClockReplayTest {
         DataDirectory work = new DataDirectory(scratch, scratch);
         PastQuery query = new PastQuery(PastQuery.Kind.ZNODE, "/", ago(minutesAgo));
         return new Replay(files, query, Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
-                .resolve(files.linkBase(Moment.BEGINNING, work.store(1)), work)
+                .resolve(files.linkBase(Moment.BEGINNING, work.store(1)), work, Present.at(nowMs))
+                .query()
                 .at()
                 .value();
     }

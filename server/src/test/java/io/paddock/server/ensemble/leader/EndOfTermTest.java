@@ -96,9 +96,7 @@ final class EndOfTermTest {
                 new ServerStatistics(),
                 fault -> {});
         sessions = new SessionDuties(published, batcher, SELF, statistics, RULE, () -> {});
-        LogClock clock = new LogClock(
-                () -> 0, () -> 0, 0, () -> true, () -> published.machine().metadata());
-        unused = new UnusedZnodes(published, batcher, SELF, new ZnodeSettings(true, false, 0, 100, 0), clock);
+        unused = new UnusedZnodes(published, batcher, SELF, new ZnodeSettings(true, false, 0, 100, 0), _ -> 0);
         ClientWakeups wakeups = new ClientWakeups(published.lock());
         applier = new EntryApplier(published, batcher, wakeups, sessions, statistics, AuditLog.off(), newer -> {});
         for (int format = EnsembleFormat.FIRST + 1; format <= EnsembleFormat.CURRENT; format++) {

@@ -1,0 +1,123 @@
+package io.paddock.server.ensemble.leader;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.command.ClockHistory;
+import io.paddock.command.Setback;
+import io.paddock.command.SteadyTime;
+import java.util.function.LongSupplier;
+
+/**
+ * This server's copy of the ensemble's {@link SteadyTime}. Thread-safe.
+ *
+ * <p>A monotonic clock starts anew with its machine, so the servers pass the count on. Each takes it from another one,
+ * follows the leader's, and continues it when it leads. A jump between two terms thus shows like any other. Only if no
+ * server has the count, the leader takes the time since the last entry from the wall clock, and begins a new run.
+ *
+ * <p>The monotonic clock of a suspended machine stands, which looks like a jump forwards. Other servers may then be ahead of
+ * the leader's count, and would end TTLs early. So such a jump begins a new run too, and the count of an earlier run
+ * is only an upper limit.
+ */
+final class SteadyClock {
+    /** The upper bits of a run are its term, so that no two leaders choose the same number. */
+    private static final int TERM_SHIFT = 20;
+
+    /** A slower answer does not tell the time well enough. */
+    private static final long ANSWER_MS_MAX = 1_000;
+
+    private final LongSupplier monotonicMs;
+    private final Runnable onDoubt;
+
+    /** 0 while this server has no count. */
+    @GuardedBy("this")
+    private long run;
+
+    /** The steady time minus this server's monotonic clock. */
+    @GuardedBy("this")
+    private long offsetMs;
+
+    @GuardedBy("this")
+    private long term;
+
+    /** Whether this leader has compared its count with the log. */
+    @GuardedBy("this")
+    private boolean isContinued;
+
+    /** The skew of this leader's last reading. */
+    @GuardedBy("this")
+    private long skewMs;
+
+    /** @param onDoubt runs if the clock may have gone back by an amount that the steady time does not show */
+    SteadyClock(LongSupplier monotonicMs, Runnable onDoubt) {
+        this.monotonicMs = monotonicMs;
+        this.onDoubt = onDoubt;
+    }
+
+    /** Returns this server's count, or {@link SteadyTime#NONE}. */
+    synchronized SteadyTime now() {
+        return run == 0 ? SteadyTime.NONE : new SteadyTime(run, monotonicMs.getAsLong() + offsetMs);
+    }
+
+    /**
+     * Takes the count that another server has just reported.
+     *
+     * @param askedMs when this server sent its request, on its monotonic clock
+     */
+    synchronized void hear(SteadyTime reported, long askedMs, boolean isFromLeader) {
+        long answeredMs = monotonicMs.getAsLong();
+        if (reported.run() > run && answeredMs - askedMs <= ANSWER_MS_MAX) {
+            run = reported.run();
+            offsetMs = reported.ms() - answeredMs;
+        } else if (reported.run() == run && isFromLeader) {
+            offsetMs = Math.clamp(offsetMs, reported.ms() - answeredMs, reported.ms() - askedMs);
+        }
+    }
+
+    /** Called when this server becomes the leader. */
+    synchronized void lead(long newTerm) {
+        term = newTerm;
+        isContinued = false;
+    }
+
+    /**
+     * Returns the steady time for the leader's next entry.
+     *
+     * @param timeMs the time of that entry
+     * @param readMs the monotonic clock just before that time was read
+     * @param lastMs the time of the last applied entry
+     */
+    synchronized SteadyTime next(long timeMs, long readMs, ClockHistory history, long lastMs) {
+        if (!isContinued) {
+            continueLog(timeMs, readMs, history, lastMs);
+        }
+        long steadyMs = readMs + offsetMs;
+        if (timeMs - steadyMs - skewMs > Setback.IGNORED_MS) {
+            beginRun(history);
+        }
+        skewMs = timeMs - steadyMs;
+        return new SteadyTime(run, steadyMs);
+    }
+
+    @GuardedBy("this")
+    private void continueLog(long timeMs, long readMs, ClockHistory history, long lastMs) {
+        long steadyMs = readMs + offsetMs;
+        if (run == 0 || run < history.run()) {
+            long guessedMs = timeMs - history.skewMs();
+            if (run > 0 && steadyMs - guessedMs > Setback.IGNORED_MS) {
+                onDoubt.run();
+            }
+            steadyMs = run == 0 ? guessedMs : Math.min(steadyMs, guessedMs);
+            beginRun(history);
+        }
+        if (history.isKnown()) {
+            steadyMs = Math.max(steadyMs, lastMs - history.skewMs() - ClockHistory.JUMP_MS);
+        }
+        offsetMs = steadyMs - readMs;
+        skewMs = history.skewMs();
+        isContinued = true;
+    }
+
+    @GuardedBy("this")
+    private void beginRun(ClockHistory history) {
+        run = Math.max(term << TERM_SHIFT, Math.max(run, history.run()) + 1);
+    }
+}

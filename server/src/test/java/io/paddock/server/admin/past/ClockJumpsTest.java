@@ -1,0 +1,309 @@
+package io.paddock.server.admin.past;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.acl.Acl;
+import io.paddock.command.Command;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.past.PastQuery;
+import io.paddock.server.admin.past.ClockedEnsemble.Server;
+import io.paddock.tree.Bytes;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Draws jumps of one, some and all clocks, with quiet times, elections, restarts and suspensions. The oracle is true time.
+ *
+ * <p>It leaves out what no server can know: a change of the clocks while all servers are down, and a jump that cancels a
+ * suspension before any server has looked at its clock.
+ * It asks for ages, which are times too while the server's clock is correct.
+ */
+final class ClockJumpsTest {
+    private static final long SECOND_MS = 1_000;
+    private static final long MINUTE_MS = 60_000;
+    private static final long HOUR_MS = 3_600_000;
+    private static final long SETTLE_MS = MINUTE_MS;
+
+    /** Clocks that differ by up to a tick count as the same. */
+    private static final long TOLERANCE_MS = ClockedEnsemble.TICK_MS + SECOND_MS;
+
+    private final Map<String, Ttl> ttls = new TreeMap<>();
+    private final List<String> story = new ArrayList<>();
+    private ClockedEnsemble ensemble;
+    private Random random;
+    private int answers;
+    private int refusals;
+    private int starts;
+
+    @TempDir
+    private Path directory;
+
+    private record Ttl(long ms, long writtenMs) {}
+
+    private void start(int size, int format) {
+        stop();
+        ensemble = new ClockedEnsemble(directory.resolve("store" + starts++), size, format);
+    }
+
+    @AfterEach
+    void stop() {
+        if (starts > 0) {
+            ensemble.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void noTtlEndsEarlyAndThePastIsRightOrRejected(int format) {
+        long first = Long.getLong("paddock.seed", 1);
+        for (long seed = first; seed < first + Long.getLong("paddock.seeds", 30); seed++) {
+            random = new Random(seed * 7919);
+            ttls.clear();
+            story.clear();
+            story.add("seed " + seed);
+            start(List.of(1, 3, 3, 5).get(random.nextInt(4)), format);
+            for (int step = 0; step < 40; step++) {
+                step();
+                sweep();
+                ask();
+            }
+            settle();
+            sweep();
+            ensemble.pass(20 * MINUTE_MS);
+            sweep();
+            ask();
+            assertThat(ttls).as("%s", story).isEmpty();
+            writeTtl("/last", HOUR_MS);
+            assertThat(ensemble.resolve(anyServer(), PastQuery.Kind.ZNODE, ensemble.nowMs))
+                    .as("%s", story)
+                    .isEqualTo(ensemble.zxidAt(ensemble.nowMs));
+        }
+
+        assertThat(refusals).isPositive();
+        assertThat(answers).isPositive();
+    }
+
+    private void step() {
+        int choice = random.nextInt(100);
+        story.add("at " + ensemble.nowMs % 100_000_000 + ": " + choice);
+        if (choice < 30) {
+            writeTtl("/t" + random.nextInt(12), 1 + random.nextLong(10 * MINUTE_MS));
+            ensemble.pass(random.nextLong(10 * SECOND_MS));
+        } else if (choice < 45) {
+            ensemble.pass(random.nextLong(random.nextBoolean() ? MINUTE_MS : 10 * MINUTE_MS));
+        } else if (choice < 60) {
+            jump();
+        } else if (choice < 68) {
+            setAll(0);
+        } else if (choice < 84) {
+            failOver();
+        } else if (choice < 92) {
+            restart(anyServer());
+        } else if (choice < 95) {
+            settle();
+            restartAll();
+        } else if (choice < 98) {
+            ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+            suspend();
+        } else {
+            ensemble.raiseTo(9);
+            ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+        }
+    }
+
+    private Server anyServer() {
+        return ensemble.servers.get(random.nextInt(ensemble.servers.size()));
+    }
+
+    private void writeTtl(String path, long ttlMs) {
+        Ttl before = ttls.get(path);
+        Command command = before == null
+                ? new Command.Create(Command.CreateForm.TTL, path, Bytes.EMPTY, Acl.OPEN.entries(), 5, ttlMs)
+                : new Command.SetData(path, Bytes.EMPTY, -1);
+        assertThat(ensemble.write(command)).isEqualTo(ErrorCode.OK);
+        ttls.put(path, new Ttl(before == null ? ttlMs : before.ms(), ensemble.nowMs));
+    }
+
+    private void jump() {
+        long errorMs = (random.nextBoolean() ? 1 : -1)
+                * (10 * SECOND_MS + random.nextLong(random.nextBoolean() ? 2 * MINUTE_MS : 9 * HOUR_MS));
+        int count = random.nextBoolean() ? ensemble.servers.size() : 1 + random.nextInt(ensemble.servers.size());
+        int first = anyServer().id;
+        story.add(count + " from " + first + " to " + errorMs);
+        for (int i = 0; i < count; i++) {
+            ensemble.servers.get((first + i) % ensemble.servers.size()).errorMs = errorMs;
+        }
+    }
+
+    private void setAll(long errorMs) {
+        ensemble.servers.forEach(server -> server.errorMs = errorMs);
+    }
+
+    private void settle() {
+        setAll(0);
+        ensemble.pass(SETTLE_MS);
+    }
+
+    /** The clocks can jump while nobody leads, and the old leader can be elected right after its restart. */
+    private void failOver() {
+        Server old = ensemble.leader();
+        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+        ensemble.depose();
+        old.isUp = ensemble.servers.size() == 1;
+        if (random.nextBoolean()) {
+            jump();
+        }
+        ensemble.pass(random.nextLong(10 * SECOND_MS));
+        if (!old.isUp) {
+            old.start();
+        }
+        ensemble.elect(anyServer());
+        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+    }
+
+    private void restart(Server server) {
+        if (ensemble.servers.size() == 1) {
+            settle();
+            restartAll();
+        } else if (server.leads()) {
+            failOver();
+        } else {
+            server.start();
+            ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+        }
+    }
+
+    private void restartAll() {
+        ensemble.depose();
+        ensemble.nowMs += random.nextLong(10 * MINUTE_MS);
+        ensemble.servers.forEach(Server::start);
+        ensemble.elect(anyServer());
+        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+    }
+
+    /** A majority is suspended, so that nothing is written meanwhile. */
+    private void suspend() {
+        long ms = 10 * SECOND_MS + random.nextLong(10 * MINUTE_MS);
+        int spared = ensemble.servers.size() > 1 && random.nextBoolean() ? anyServer().id : -1;
+        story.add("suspended for " + ms + " except " + spared);
+        ensemble.nowMs += ms;
+        ensemble.servers.stream().filter(server -> server.id != spared).forEach(server -> server.suspend(ms));
+        ensemble.elect(anyServer());
+        sweep();
+        ask();
+        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+    }
+
+    private void sweep() {
+        for (String path : ensemble.sweep()) {
+            Ttl ttl = ttls.remove(path);
+            assertThat(ensemble.nowMs - ttl.writtenMs())
+                    .as("%s in %s", path, story)
+                    .isGreaterThanOrEqualTo(ttl.ms());
+        }
+    }
+
+    private void ask() {
+        Server server = anyServer();
+        for (int i = 0; i < 4; i++) {
+            long trueMs =
+                    ensemble.log.get(random.nextInt(ensemble.log.size())).trueMs() + random.nextLong(20 * SECOND_MS);
+            trueMs = Math.min(ensemble.nowMs, trueMs);
+            // With a correct clock, this age is the true time too.
+            long wantedMs = server.clockMs() - (ensemble.nowMs - trueMs);
+            long earliest = ensemble.zxidAt(trueMs - TOLERANCE_MS);
+            long latest = ensemble.zxidAt(trueMs + TOLERANCE_MS);
+            assertThat(ensemble.resolve(server, PastQuery.Kind.LOG, wantedMs))
+                    .as("changes since %d at server %d in %s", trueMs, server.id, story)
+                    .isLessThanOrEqualTo(latest);
+            try {
+                assertThat(ensemble.resolve(server, PastQuery.Kind.ZNODE, wantedMs))
+                        .as("state at %d at server %d in %s", trueMs, server.id, story)
+                        .isBetween(earliest, latest);
+                answers++;
+            } catch (QueryRejectedException _) {
+                refusals++;
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void aQuietTimeDoesNotHideAClockThatWasAhead(int format) {
+        start(3, format);
+        setAll(80 * SECOND_MS);
+        ensemble.pass(SETTLE_MS);
+        for (String path : List.of("/old", "/good", "/mistake")) {
+            writeTtl(path, HOUR_MS);
+            ensemble.pass(10 * SECOND_MS);
+        }
+        ensemble.pass(45 * SECOND_MS);
+        settle();
+
+        long goodMs = ttls.get("/good").writtenMs() + 5 * SECOND_MS;
+        assertThatThrownBy(() -> ensemble.resolve(ensemble.leader(), PastQuery.Kind.ZNODE, goodMs))
+                .hasMessageContaining("a server's clock was wrong");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void aTtlSurvivesTheLeaderAfterACorrection(int format) {
+        start(3, format);
+        setAll(-HOUR_MS);
+        ensemble.pass(2 * HOUR_MS);
+        writeTtl("/ttl", 10 * MINUTE_MS);
+        settle();
+
+        ensemble.elect(ensemble.servers.getLast());
+        ensemble.pass(8 * MINUTE_MS);
+        assertThat(ensemble.sweep()).isEmpty();
+        ensemble.pass(2 * MINUTE_MS);
+        assertThat(ensemble.sweep()).containsExactly("/ttl");
+    }
+
+    @Test
+    void aTtlEndsOnTimeThoughTheClockJumpsMoreOftenThanTheStateRemembers() {
+        start(1, 9);
+        writeTtl("/ttl", 2_000 * SECOND_MS);
+
+        for (int i = 0; i < 200; i++) {
+            assertThat(ensemble.sweep()).isEmpty();
+            setAll(i % 2 * 5L * SECOND_MS);
+            ensemble.pass(10 * SECOND_MS);
+        }
+        ensemble.pass(10 * SECOND_MS);
+
+        assertThat(ensemble.sweep()).containsExactly("/ttl");
+        assertThat(ensemble.leader().machine().metadata().clock().periods()).hasSize(32);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void electionsAndRestartsWithCorrectClocksDelayNoTtlAndHideNoMoment(int format) {
+        random = new Random(1);
+        start(3, format);
+        writeTtl("/ttl", HOUR_MS);
+        long writtenMs = ensemble.nowMs;
+
+        for (int i = 0; i < 4; i++) {
+            restartAll();
+            ensemble.elect(anyServer());
+            writeTtl("/t" + i, 9 * HOUR_MS);
+        }
+        ensemble.pass(writtenMs + HOUR_MS + SECOND_MS - ensemble.nowMs);
+
+        assertThat(ensemble.sweep()).containsExactly("/ttl");
+        assertThat(ensemble.resolve(anyServer(), PastQuery.Kind.ZNODE, writtenMs))
+                .isEqualTo(ensemble.zxidAt(writtenMs));
+    }
+}
