@@ -88,12 +88,13 @@ final class LeaderlessServerTest {
     private static HttpResponse<String> send(int port, String method, String route, String lease)
             throws IOException, InterruptedException {
         String login = Base64.getEncoder().encodeToString("me:x".getBytes(StandardCharsets.UTF_8));
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v1/" + route))
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v1/" + route))
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .header("Authorization", "Basic " + login)
-                .header("Paddock-Lease", lease)
-                .timeout(Duration.ofMinutes(1))
-                .build();
-        return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+                .timeout(Duration.ofMinutes(1));
+        if (!lease.isEmpty()) {
+            request.header("Paddock-Lease", lease);
+        }
+        return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 }
