@@ -121,12 +121,13 @@ public final class FormerLeaders {
         if (heardMs == null) {
             return OptionalLong.empty();
         }
+        // Also after a long absence: it may have been several short ones, with too little time between them to rejoin.
+        if (nowMs - after.steadyMs() < rule.syncLimitMs()) {
+            watch(server, nowMs);
+        }
         if (nowMs - heardMs >= rule.syncLimitMs()) {
             watch(GONE, heardMs);
             return OptionalLong.empty();
-        }
-        if (nowMs - after.steadyMs() < rule.syncLimitMs()) {
-            watch(server, nowMs);
         }
         return isSteady ? OptionalLong.empty() : OptionalLong.of(heardMs);
     }
@@ -140,10 +141,11 @@ public final class FormerLeaders {
             }
         } else if (own == null) {
             watch(server, heardMs);
-        } else if (own.firstMs() - heardMs >= rule.syncLimitMs()) {
-            watch(GONE, heardMs);
         } else {
             watch(server, own.lastMs());
+            if (own.firstMs() - heardMs >= rule.syncLimitMs()) {
+                watch(GONE, heardMs);
+            }
         }
     }
 

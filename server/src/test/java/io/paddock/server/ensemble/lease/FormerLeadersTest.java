@@ -39,9 +39,16 @@ final class FormerLeadersTest {
     @Test
     void aLongerAbsenceRestartsTheTimeoutsOnce() {
         assertThat(second.reported(1, List.of(), 110_000)).isEmpty();
-        second.reported(1, List.of(), 200_000);
+        report(second, 1, 111_000, 200_000);
 
         assertThat(second.restartMs(LATE_MS)).isEqualTo(112_000);
+    }
+
+    @Test
+    void aSecondOutageSoonAfterALongOneRestartsTheTimeoutsAgain() {
+        report(second, 1, 117_000, 118_000);
+
+        assertThat(second.restartMs(LATE_MS)).isEqualTo(130_000);
     }
 
     @Test
@@ -86,7 +93,7 @@ final class FormerLeadersTest {
 
     @Test
     void theRestartSurvivesAnotherElectionAndTheReturnOfTheZone() {
-        second.reported(1, List.of(), 115_000);
+        report(second, 1, 110_000, 120_000);
         electThird(120_000);
 
         third.reported(2, second.handover(123_000), 123_000);
