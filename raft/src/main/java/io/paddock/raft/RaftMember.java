@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param raftPort the first port of server.N; {@link #NO_PORT} if the second is
  * @param peerPort the second port of server.N; {@link #NO_PORT} if the first is
  * @param observer whether it follows without a vote
- * @param clientAddress host:port for clients, empty if unknown
+ * @param clientAddress host:port for clients, empty if unknown; from format 9 on, ;host:port for TLS can follow
  * @param vote its group and weight
  */
 public record RaftMember(
@@ -72,6 +72,11 @@ public record RaftMember(
     /** Returns a copy with another group and weight. */
     public RaftMember withVote(Vote other) {
         return new RaftMember(id, host, raftPort, peerPort, observer, clientAddress, other);
+    }
+
+    /** Returns a copy with another address for clients. */
+    public RaftMember withClientAddress(String other) {
+        return new RaftMember(id, host, raftPort, peerPort, observer, other, vote);
     }
 
     /** Returns the ids of the members that vote. */

@@ -14,7 +14,6 @@ import io.paddock.raft.ratis.EntryOfTerm;
 import io.paddock.raft.ratis.ForcedMembers;
 import io.paddock.raft.ratis.LogVolume;
 import io.paddock.raft.ratis.MembersChange;
-import io.paddock.raft.ratis.MembersHistory;
 import io.paddock.raft.ratis.ParsedMembers;
 import io.paddock.raft.ratis.RatisStatus;
 import io.paddock.raft.ratis.RatisTypes;
@@ -434,27 +433,6 @@ public final class RaftNode implements AutoCloseable {
         return isChanging || !isCommitted ? Optional.empty() : Optional.of(parsedMembers.of(configuration));
     }
 
-    /** The members, or none if the entry that lists them follows {@code index}. */
-    public List<RaftMember> membersUpTo(long index) {
-        RaftConfiguration configuration = division().getRaftConf();
-        return configuration.getLogEntryIndex() <= index ? parsedMembers.of(configuration) : List.of();
-    }
-
-    /** The members, or none if they may have changed since a log ended at {@code other}. Waits for the disk. */
-    public List<RaftMember> membersUnchangedSince(LogPosition other) throws IOException {
-        RaftConfiguration configuration = division().getRaftConf();
-        try {
-            MembersHistory history = new MembersHistory(
-                    division().getRaftLog(), run.view(false).last().term());
-            return history.mayHaveChangedAfter(other, configuration.getLogEntryIndex())
-                    ? List.of()
-                    : parsedMembers.of(configuration);
-        } catch (IllegalStateException closed) {
-            LOG.debug("the log is closed at the moment", closed);
-            return List.of();
-        }
-    }
-
     /** The newest term that this server has seen. */
     public long term() {
         return division().getInfo().getCurrentTerm();
@@ -667,7 +645,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Changes the members, if they are {@code expected} now. New servers must run already, started as {@link StartMode#JOINING}. A server
+     * Changes the members or their addresses, if they are {@code expected} now. New servers must run already, started as {@link StartMode#JOINING}. A server
      * that is no member any more stops.
      */
     public CompletionStage<MembersOutcome> setMembers(List<RaftMember> expected, List<RaftMember> wanted) {

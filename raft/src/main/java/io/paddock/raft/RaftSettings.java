@@ -14,15 +14,14 @@ import java.util.UUID;
  * @param serverId its own id, one of {@code members}
  * @param cluster the name of the ensemble; servers with other names are refused
  * @param members the members at the first start; later the replicated members count
- * @param reconfigurable whether clients may change the members; then the replicated addresses count as well, and a
- *     standalone server may get more members. If not, these addresses take precedence over replicated ones
+ * @param reconfigurable whether a single server may get more members
  * @param storageDirectory the directory of the log
  * @param bindHost the address to listen on, empty for all
  * @param timeouts the timeouts
  * @param limits the limits of the log
  * @param tls mutual TLS between servers, if any
  * @param proof how servers authenticate in addition to that
- * @param moved addresses that differ from those in the log
+ * @param locator finds members that have moved
  * @param hosts resolves the names of servers
  */
 public record RaftSettings(
@@ -36,7 +35,7 @@ public record RaftSettings(
         LogLimits limits,
         Optional<PeerTls> tls,
         PeerAuthentication proof,
-        MovedAddresses moved,
+        PeerLocator locator,
         HostAddresses hosts) {
 
     private static final String USUAL_CLUSTER = "paddock";
@@ -81,8 +80,25 @@ public record RaftSettings(
                 limits,
                 tls,
                 PeerAuthentication.NONE,
-                MovedAddresses.NONE,
+                PeerLocator.NONE,
                 new HostAddresses());
+    }
+
+    /** Returns a copy that finds the members with this locator. */
+    public RaftSettings with(PeerLocator other) {
+        return new RaftSettings(
+                serverId,
+                cluster,
+                members,
+                reconfigurable,
+                storageDirectory,
+                bindHost,
+                timeouts,
+                limits,
+                tls,
+                proof,
+                other,
+                hosts);
     }
 
     /** Returns the id of the Raft group, which is the same on all servers with this cluster name. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -92,32 +93,6 @@ class MembersTest {
             written.addAll(RaftNodeTest.writeMany(ensemble.leader(), "z", 20));
             ensemble.awaitEverywhere(written);
             assertThat(ensemble.leader().raft().members()).isEqualTo(fewer);
-        }
-    }
-
-    @Test
-    void aNewTermLeavesTheMembersUnchangedAndAChangeDoesNot() throws Exception {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 1, LogLimits.USUAL).start()) {
-            RaftNodeTest.writeMany(ensemble.leader(), "x", 3);
-            LogPosition earlier =
-                    ensemble.leader().raft().view(members -> members).last();
-            LogPosition ofDeposedLeader = new LogPosition(earlier.term(), earlier.index() + 1_000);
-            ensemble.node(1).stop();
-            ensemble.node(1).start(StartMode.FOUNDING);
-            RaftNodeTest.writeMany(ensemble.leader(), "y", 3);
-            RaftNode raft = ensemble.leader().raft();
-
-            assertThat(raft.term()).isGreaterThan(earlier.term());
-            assertThat(raft.membersUnchangedSince(earlier)).isEqualTo(ensemble.members());
-            assertThat(raft.membersUnchangedSince(ofDeposedLeader)).isEqualTo(ensemble.members());
-
-            List<RaftMember> fewer = ensemble.members().subList(0, 1);
-            change(ensemble, ensemble.members(), fewer);
-
-            assertThat(raft.membersUnchangedSince(earlier)).isEmpty();
-            assertThat(raft.membersUnchangedSince(ofDeposedLeader)).isEmpty();
-            assertThat(raft.membersUnchangedSince(raft.view(members -> members).last()))
-                    .isEqualTo(fewer);
         }
     }
 
@@ -390,12 +365,31 @@ class MembersTest {
     }
 
     @Test
-    void anAddressOfAMemberCannotBeChanged() throws Exception {
-        try (TestEnsemble ensemble = new TestEnsemble(directory, 1, 0, LogLimits.USUAL).start()) {
-            RaftMember moved = TestEnsemble.member(1, false);
+    void aChangeOfAddressesAloneEntersTheLogOfEveryMember() throws Exception {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 1, LogLimits.USUAL).start()) {
+            List<RaftMember> members = ensemble.members();
+            for (int moving : List.of(1, 4)) {
+                List<RaftMember> wanted = members.stream()
+                        .map(member -> member.id() == moving
+                                ? new RaftMember(
+                                        moving,
+                                        "localhost",
+                                        member.raftPort(),
+                                        member.peerPort(),
+                                        member.observer(),
+                                        "")
+                                : member)
+                        .toList();
 
-            assertThat(set(ensemble.leader(), ensemble.members(), List.of(moved)))
-                    .isEqualTo(MembersOutcome.REFUSED);
+                assertThat(set(ensemble.leader(), members, wanted)).isEqualTo(MembersOutcome.CHANGED);
+
+                for (TestNode node : ensemble.running()) {
+                    Wait.until(
+                            "the log has the address",
+                            () -> node.raft().settledMembers().equals(Optional.of(wanted)));
+                }
+                members = wanted;
+            }
         }
     }
 

@@ -93,12 +93,35 @@ class PeerPortTest {
                 send(
                         new DataOutputStream(socket.getOutputStream()),
                         1,
-                        fromLeader(group, "2", 9, RaftLog.INVALID_LOG_INDEX).addEntries(entry(9, "another")));
+                        fromLeader(group, "2", 9, RaftLog.INVALID_LOG_INDEX)
+                                .setServerRequest(request(group, "2", "1"))
+                                .addEntries(entry(9, "another")));
 
                 assertThat(socket.getInputStream().read()).as("the end").isEqualTo(-1);
             }
             assertThat(leader.state().entries()).isEqualTo(written);
             assertThat(leader.raft().isLeaderReady()).isTrue();
+        }
+    }
+
+    /** So it is when server 2 has taken over the address of server 3. The leader would count its answer for both. */
+    @Test
+    void aServerRejectsEntriesThatAreMeantForAnotherMember() throws IOException {
+        try (TestEnsemble ensemble = new TestEnsemble(directory, 3, 0, LogLimits.USUAL)) {
+            TestNode follower = ensemble.node(2);
+            follower.start(StartMode.FOUNDING);
+            ByteString group =
+                    RaftGroupId.valueOf(follower.settings().groupId()).toByteString();
+            try (Socket socket = new Socket(
+                    InetAddress.getLoopbackAddress(), ensemble.members().get(1).raftPort())) {
+                send(
+                        new DataOutputStream(socket.getOutputStream()),
+                        1,
+                        fromLeader(group, "1", 1, RaftLog.INVALID_LOG_INDEX).addEntries(entry(1, "for 3")));
+
+                assertThat(answerKind(new DataInputStream(socket.getInputStream())))
+                        .isEqualTo((byte) FAILED);
+            }
         }
     }
 

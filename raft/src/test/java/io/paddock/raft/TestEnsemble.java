@@ -93,6 +93,10 @@ public final class TestEnsemble implements AutoCloseable {
     }
 
     private TestNode node(int id, List<RaftMember> lines, boolean isReconfigurable) {
+        PeerLocator locator = server -> lines.stream()
+                .filter(line -> !isReconfigurable && line.id() == server)
+                .map(line -> line.host() + ":" + line.raftPort())
+                .findFirst();
         Path own = directory.resolve("server" + id);
         RaftSettings settings = new RaftSettings(
                 id,
@@ -104,7 +108,10 @@ public final class TestEnsemble implements AutoCloseable {
                 timeouts,
                 limits,
                 Optional.empty());
-        return new TestNode(settings, own, (server, target) -> sources.apply(id).fetch(server, target));
+        return new TestNode(
+                settings.with(locator),
+                own,
+                (server, target) -> sources.apply(id).fetch(server, target));
     }
 
     private CompletionStage<Optional<LogPosition>> copy(int server, Path target) {

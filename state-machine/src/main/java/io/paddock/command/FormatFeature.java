@@ -26,7 +26,8 @@ public enum FormatFeature {
     RAISED_SEQUENCES(7, "the log entry that raises a sequence number"),
     PURGE(7, "the control record that makes all servers purge deleted data"),
     TIME_SETBACK(8, "an entry can set the time of the log back"),
-    CLOCK_JUMPS(9, "log entries version 2, whose steady time shows each jump of the clock");
+    CLOCK_JUMPS(9, "log entries version 2, whose steady time shows each jump of the clock"),
+    MEMBER_MOVES(9, "a membership entry can change the addresses of a member, and can have its secure client port");
 
     private final int since;
     private final String description;

@@ -7,7 +7,6 @@ import io.paddock.raft.ratis.RatisTypes;
 import io.paddock.raft.transport.PeerSockets;
 import io.paddock.raft.transport.SocketRpc;
 import io.paddock.ratis.conf.Parameters;
-import io.paddock.ratis.protocol.RaftPeer;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.rpc.RpcType;
 import io.paddock.ratis.server.RaftServer;
@@ -16,9 +15,7 @@ import io.paddock.ratis.server.ServerFactory;
 import io.paddock.ratis.server.leader.FollowerInfo;
 import io.paddock.ratis.server.leader.LeaderState;
 import io.paddock.ratis.server.leader.LogAppender;
-import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 
 /** Makes Ratis use {@link SocketRpc} and {@link PipelinedLogAppender}. */
 public final class SocketRpcFactory implements ServerFactory {
@@ -52,14 +49,8 @@ public final class SocketRpcFactory implements ServerFactory {
             PeerSockets sockets =
                     new PeerSockets(settings.bindHost(), settings.tls(), settings.proof(), settings.hosts());
             int messageBytesMax = Math.toIntExact(RatisSettings.longestMessage(settings.limits()));
-            // The log contains the members with their addresses. If clients cannot change them, the operator's
-            // configuration takes precedence, so a server that has moved is found there.
-            Map<RaftPeerId, String> given = settings.reconfigurable()
-                    ? Map.of()
-                    : RatisTypes.peers(settings.members()).stream()
-                            .collect(Collectors.toUnmodifiableMap(RaftPeer::getId, RaftPeer::getAddress));
             BiFunction<RaftPeerId, String, String> addresses = (peer, remembered) ->
-                    settings.moved().current(RatisTypes.serverId(peer), given.getOrDefault(peer, remembered));
+                    settings.locator().raftAddressOf(RatisTypes.serverId(peer)).orElse(remembered);
             return new Transport(
                     sockets, addresses, settings.self().raftPort(), RatisSettings.ANSWER_MS, messageBytesMax);
         }

@@ -15,18 +15,12 @@ import io.paddock.ratis.protocol.exceptions.SetConfigurationException;
 import io.paddock.ratis.server.RaftServer;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One change of members, by compare and set. Ratis compares ids only, and takes a change of an address for none at all, so both are checked
- * here.
- */
+/** One change of members, by compare and set. Ratis compares only their ids, so the rest is compared here. */
 public final class MembersChange {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembersChange.class);
@@ -47,7 +41,7 @@ public final class MembersChange {
         if (!current().equals(RatisTypes.sorted(expected))) {
             return CompletableFuture.completedFuture(MembersOutcome.NOT_AS_EXPECTED);
         }
-        if (takesOwnVote(wanted) || movesAMember(expected, wanted)) {
+        if (takesOwnVote(wanted)) {
             return CompletableFuture.completedFuture(MembersOutcome.REFUSED);
         }
         SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
@@ -75,14 +69,6 @@ public final class MembersChange {
         int self = RatisTypes.serverId(division.getId());
         return wanted.stream().allMatch(RaftMember::observer)
                 || wanted.stream().anyMatch(m -> m.id() == self && m.observer());
-    }
-
-    private static boolean movesAMember(List<RaftMember> expected, List<RaftMember> wanted) {
-        Map<Integer, RaftMember> before =
-                expected.stream().collect(Collectors.toMap(RaftMember::id, Function.identity()));
-        return wanted.stream()
-                .anyMatch(member ->
-                        before.containsKey(member.id()) && !member.isAtSameAddressesAs(before.get(member.id())));
     }
 
     private static List<RaftPeer> voters(List<RaftMember> members) {

@@ -7,12 +7,13 @@ import io.paddock.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import io.paddock.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.thirdparty.com.google.protobuf.Parser;
 import java.io.IOException;
 import java.util.OptionalLong;
 
-/** Decodes the requests of other servers. Each method throws if the {@link PeerGuard} refuses the request. */
-record GuardedRequests(PeerGuard guard) {
+/** Decodes the requests of other servers. Each method throws if the {@link PeerGuard} refuses the request, or if it is meant for another server than {@code self}. */
+record GuardedRequests(RaftPeerId self, PeerGuard guard) {
 
     AppendEntriesRequestProto append(Frame frame) throws IOException {
         AppendEntriesRequestProto request = decode(AppendEntriesRequestProto.parser(), frame);
@@ -78,7 +79,12 @@ record GuardedRequests(PeerGuard guard) {
         return parser.parseFrom(body, skipped, body.length - skipped);
     }
 
+    /** This server may have the earlier address of another member. The sender would then count its answer twice. */
     private int sender(RaftRpcRequestProto request) throws IOException {
+        if (!request.getReplyId().equals(self.toByteString())) {
+            throw new IOException("this is server " + self + ", not server "
+                    + request.getReplyId().toStringUtf8());
+        }
         return supported(Integer.parseInt(request.getRequestorId().toStringUtf8()));
     }
 

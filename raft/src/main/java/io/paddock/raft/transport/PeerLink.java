@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +40,7 @@ public final class PeerLink implements Closeable {
     private static final long PAUSE_MS_MAX = 300;
 
     private final String name;
-    private final String address;
+    private final Supplier<String> location;
     private final PeerSockets sockets;
     private final int answerMs;
     private final int bodyBytesMax;
@@ -77,13 +78,13 @@ public final class PeerLink implements Closeable {
      * A link that is not connected yet.
      *
      * @param name for threads and messages
-     * @param address {@code host:port}
+     * @param location returns the current {@code host:port}
      * @param answerMs how long an answer may take
      * @param bodyBytesMax the longest answer
      */
-    PeerLink(String name, String address, PeerSockets sockets, int answerMs, int bodyBytesMax) {
+    PeerLink(String name, Supplier<String> location, PeerSockets sockets, int answerMs, int bodyBytesMax) {
         this.name = name;
-        this.address = address;
+        this.location = location;
         this.sockets = sockets;
         this.answerMs = answerMs;
         this.bodyBytesMax = bodyBytesMax;
@@ -147,15 +148,14 @@ public final class PeerLink implements Closeable {
         }
     }
 
-    /** Returns whether this link is connected to {@code wanted}, and all its requests were answered. */
-    boolean isIdleAt(String wanted) {
-        Connection connection = current;
-        return address.equals(wanted) && connection != null && connection.isOpen && connection.waiting.isEmpty();
+    /** Returns whether this link is connected, and all its requests were answered. */
+    boolean isIdle() {
+        return isConnected() && current.waiting.isEmpty();
     }
 
     private boolean isConnected() {
         Connection connection = current;
-        return connection != null && connection.isOpen;
+        return connection != null && connection.isOpen && connection.address.equals(location.get());
     }
 
     /**
@@ -231,13 +231,17 @@ public final class PeerLink implements Closeable {
         if (isConnected()) {
             return;
         }
+        String address = location.get();
+        if (current != null && current.isOpen) {
+            current.end(new IOException(name + " has moved to " + address));
+        }
         long now = System.nanoTime();
         if (now - notBeforeNanos < 0) {
             throw new IOException(name + " at " + address + " could not be reached a moment ago");
         }
         Connection connection;
         try {
-            connection = new Connection(sockets.connect(address, CONNECT_MS));
+            connection = new Connection(address, sockets.connect(address, CONNECT_MS));
             pauseMs = PAUSE_MS_MIN;
             isRefused = false;
         } catch (IOException unreachable) {
@@ -270,11 +274,13 @@ public final class PeerLink implements Closeable {
 
     /** One connection of the link. */
     private final class Connection {
+        private final String address;
         private final FrameChannel channel;
         private final Map<Long, Waiting> waiting = new ConcurrentHashMap<>();
         private volatile boolean isOpen = true;
 
-        Connection(PeerSocket socket) throws IOException {
+        Connection(String address, PeerSocket socket) throws IOException {
+            this.address = address;
             // So that what is overdue is looked for now and then.
             socket.tcp().setSoTimeout(Math.max(1, answerMs / LOOKS_PER_TIMEOUT));
             channel = new FrameChannel(socket, bodyBytesMax);

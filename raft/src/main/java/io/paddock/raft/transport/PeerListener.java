@@ -58,6 +58,7 @@ final class PeerListener implements Closeable {
      * @param hasClients whether this server needs commit notifications at once
      */
     PeerListener(
+            RaftPeerId self,
             RaftServer server,
             PeerHandlers handlers,
             PeerSockets sockets,
@@ -66,7 +67,7 @@ final class PeerListener implements Closeable {
             BooleanSupplier hasClients) {
         this.server = server;
         this.handlers = handlers;
-        this.requests = new GuardedRequests(handlers.guard());
+        this.requests = new GuardedRequests(self, handlers.guard());
         this.sockets = sockets;
         this.socket = socket;
         this.bodyBytesMax = bodyBytesMax;

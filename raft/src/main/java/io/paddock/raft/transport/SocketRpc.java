@@ -84,7 +84,8 @@ public final class SocketRpc implements RaftServerRpc {
             return;
         }
         try {
-            listener = new PeerListener(server, handlers, sockets, sockets.listen(port), bodyBytesMax, hasClients);
+            listener = new PeerListener(
+                    server.getId(), server, handlers, sockets, sockets.listen(port), bodyBytesMax, hasClients);
         } catch (IOException taken) {
             throw new IOException("cannot listen for other servers on port " + port + ": " + taken.getMessage(), taken);
         }
@@ -107,15 +108,15 @@ public final class SocketRpc implements RaftServerRpc {
      * a new leader must reach its voters within the election time-out, and a TLS handshake may take longer.
      */
     public PeerLink takeLink(RaftPeer peer) {
-        String address = current.apply(peer.getId(), peer.getAddress());
+        addresses.put(peer.getId(), peer.getAddress());
         PeerLink ofVote = links.get(peer.getId());
-        boolean isTaken = ofVote != null && ofVote.isIdleAt(address) && links.remove(peer.getId(), ofVote);
-        return isTaken ? ofVote : link(peer.getId(), address);
+        boolean isTaken = ofVote != null && ofVote.isIdle() && links.remove(peer.getId(), ofVote);
+        return isTaken ? ofVote : link(peer.getId());
     }
 
-    private PeerLink link(RaftPeerId peer, String address) {
+    private PeerLink link(RaftPeerId peer) {
         int id = Integer.parseInt(peer.toString());
-        return new PeerLink(peer.toString(), address, sockets, answerMs, bodyBytesMax)
+        return new PeerLink(peer.toString(), () -> currentAddress(peer), sockets, answerMs, bodyBytesMax)
                 .sending(() -> handlers.guard().clusterId())
                 .refusingWhile(() -> handlers.guard().isOutdated(id));
     }
@@ -124,10 +125,7 @@ public final class SocketRpc implements RaftServerRpc {
     public void addRaftPeers(Collection<RaftPeer> peers) {
         for (RaftPeer peer : peers) {
             sockets.prepare(current.apply(peer.getId(), peer.getAddress()));
-            String before = addresses.put(peer.getId(), peer.getAddress());
-            if (before != null && !before.equals(peer.getAddress())) {
-                close(links.remove(peer.getId()));
-            }
+            addresses.put(peer.getId(), peer.getAddress());
         }
     }
 
@@ -195,21 +193,25 @@ public final class SocketRpc implements RaftServerRpc {
 
     /** Returns whether the host of {@code peer} refuses connections to its port. */
     public boolean isRefusedBy(RaftPeerId peer) throws IOException {
-        return sockets.isRefused(addressOf(peer), REFUSAL_MS);
+        return sockets.isRefused(requireAddress(peer), REFUSAL_MS);
     }
 
     private PeerLink linkOf(RaftRpcRequestProto request) throws IOException {
         RaftPeerId peer = RaftPeerId.valueOf(request.getReplyId());
-        String address = addressOf(peer);
-        return links.computeIfAbsent(peer, id -> link(id, address));
+        requireAddress(peer);
+        return links.computeIfAbsent(peer, this::link);
     }
 
-    private String addressOf(RaftPeerId peer) throws IOException {
-        String address = current.apply(peer, addresses.getOrDefault(peer, ""));
+    private String requireAddress(RaftPeerId peer) throws IOException {
+        String address = currentAddress(peer);
         if (address.isEmpty()) {
             throw new IOException("the address of server " + peer + " is not known");
         }
         return address;
+    }
+
+    private String currentAddress(RaftPeerId peer) {
+        return current.apply(peer, addresses.getOrDefault(peer, ""));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.paddock.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import io.paddock.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.thirdparty.com.google.protobuf.ByteString;
 import io.paddock.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import java.io.Closeable;
@@ -125,7 +126,8 @@ final class BlockedTlsWriterTest {
         PeerHandlers none = PeerHandlers.NONE;
         PeerHandlers handlers = new PeerHandlers(
                 none.watch(), none.offers(), vote -> large, none.guard(), none.following(), none.readIndexes());
-        try (PeerListener listener = new PeerListener(null, handlers, sockets, port, BODY_MAX, () -> false);
+        try (PeerListener listener = new PeerListener(
+                        RaftPeerId.valueOf("1"), null, handlers, sockets, port, BODY_MAX, () -> false);
                 Socket peer = new Socket(InetAddress.getLoopbackAddress(), port.getLocalPort())) {
             listener.start();
             askAndReadTheBeginning(peer);
@@ -165,7 +167,7 @@ final class BlockedTlsWriterTest {
 
     private static PeerLink link(ServerSocket port, int answerMs) {
         return new PeerLink(
-                "peer", HOST + ":" + port.getLocalPort(), sockets(PeerTls.Mode.REQUIRED), answerMs, BODY_MAX);
+                "peer", () -> HOST + ":" + port.getLocalPort(), sockets(PeerTls.Mode.REQUIRED), answerMs, BODY_MAX);
     }
 
     private static void acceptAndReadTheBeginning(Socket peer) throws IOException {
@@ -183,7 +185,9 @@ final class BlockedTlsWriterTest {
                 tls(PeerTls.Mode.REQUIRED).context().getSocketFactory().createSocket(peer, HOST, peer.getPort(), true);
         secure.setSoTimeout(READ_MS);
         byte[] vote = RequestVoteRequestProto.newBuilder()
-                .setServerRequest(RaftRpcRequestProto.newBuilder().setRequestorId(ByteString.copyFromUtf8("2")))
+                .setServerRequest(RaftRpcRequestProto.newBuilder()
+                        .setRequestorId(ByteString.copyFromUtf8("2"))
+                        .setReplyId(ByteString.copyFromUtf8("1")))
                 .build()
                 .toByteArray();
         PlayedFrames.write(secure.getOutputStream(), Frame.Kind.VOTE.code(), 1, vote);

@@ -33,7 +33,8 @@ class PeerAuthenticationTest {
 
     private static final RequestVoteRequestProto VOTE_FOR_2 = RequestVoteRequestProto.newBuilder()
             .setServerRequest(RaftRpcRequestProto.newBuilder()
-                    .setRequestorId(RaftPeerId.valueOf("2").toByteString()))
+                    .setRequestorId(RaftPeerId.valueOf("2").toByteString())
+                    .setReplyId(RaftPeerId.valueOf("1").toByteString()))
             .build();
 
     /** Sends a password, or expects the right one. */
@@ -124,7 +125,7 @@ class PeerAuthenticationTest {
         ServerSocket socket = sockets.listen(0);
         try (PeerListener listener = listener(sockets, socket);
                 PeerLink link = new PeerLink(
-                        "peer", "127.0.0.1:" + socket.getLocalPort(), sockets(connecting), ANSWER_MS, BODY_MAX)) {
+                        "peer", () -> "127.0.0.1:" + socket.getLocalPort(), sockets(connecting), ANSWER_MS, BODY_MAX)) {
             listener.start();
             try {
                 link.call(Frame.Kind.VOTE, VOTE_FOR_2);
@@ -140,7 +141,8 @@ class PeerAuthenticationTest {
     }
 
     private static PeerListener listener(PeerSockets sockets, ServerSocket socket) {
-        return new PeerListener(null, PeerHandlers.NONE, sockets, socket, BODY_MAX, () -> false);
+        return new PeerListener(
+                RaftPeerId.valueOf("1"), null, PeerHandlers.NONE, sockets, socket, BODY_MAX, () -> false);
     }
 
     @Test

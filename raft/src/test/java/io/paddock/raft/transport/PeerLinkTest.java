@@ -63,7 +63,7 @@ class PeerLinkTest {
     private PeerLink link(int answerMs) {
         return new PeerLink(
                 "peer",
-                "127.0.0.1:" + listener.getLocalPort(),
+                () -> "127.0.0.1:" + listener.getLocalPort(),
                 new PeerSockets("", Optional.empty(), PeerAuthentication.NONE),
                 answerMs,
                 BODY_MAX);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
+import io.paddock.ratis.protocol.RaftPeerId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,7 +33,8 @@ final class PeerListenerTest {
                         PeerTls.ClientAuth.NEED)),
                 PeerAuthentication.NONE);
         ServerSocket socket = sockets.listen(0);
-        try (PeerListener listener = new PeerListener(null, PeerHandlers.NONE, sockets, socket, 1_000, () -> false)) {
+        try (PeerListener listener = new PeerListener(
+                RaftPeerId.valueOf("1"), null, PeerHandlers.NONE, sockets, socket, 1_000, () -> false)) {
             listener.start();
 
             assertIsClosed(socket.getLocalPort());
@@ -46,8 +48,14 @@ final class PeerListenerTest {
         PeerSockets sockets = new PeerSockets("127.0.0.1", Optional.empty(), PeerAuthentication.NONE);
         int port = FreePorts.next();
         for (int restart = 0; restart < 200; restart++) {
-            try (PeerListener listener =
-                    new PeerListener(null, PeerHandlers.NONE, sockets, sockets.listen(port), 1_000, () -> false)) {
+            try (PeerListener listener = new PeerListener(
+                    RaftPeerId.valueOf("1"),
+                    null,
+                    PeerHandlers.NONE,
+                    sockets,
+                    sockets.listen(port),
+                    1_000,
+                    () -> false)) {
                 listener.start();
                 try (Socket peer = new Socket(InetAddress.getLoopbackAddress(), port)) {
                     peer.shutdownOutput();

@@ -163,8 +163,8 @@ public final class PlayedPeer implements AutoCloseable {
         PeerSockets sockets = SocketRpcFactory.Transport.of(target).sockets();
         this.listener = sockets.listen(self.raftPort());
         String address = "127.0.0.1:" + target.self().raftPort();
-        this.log = new PeerLink("log", address, sockets, ANSWER_MS, BYTES_MAX);
-        this.votes = new PeerLink("votes", address, sockets, ANSWER_MS, BYTES_MAX);
+        this.log = new PeerLink("log", () -> address, sockets, ANSWER_MS, BYTES_MAX);
+        this.votes = new PeerLink("votes", () -> address, sockets, ANSWER_MS, BYTES_MAX);
         start(this::accept);
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,6 +57,11 @@ public record EnsembleText(List<EnsembleMember> members, long version) {
             }
         }
         return new EnsembleText(GroupLines.apply(members, groups), version);
+    }
+
+    /** Returns the line of a server. */
+    public Optional<EnsembleMember> lineOf(int server) {
+        return members.stream().filter(member -> member.id() == server).findFirst();
     }
 
     /** Returns the lines of the servers and groups, each with a line end, without the version. */

@@ -9,6 +9,7 @@ import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.AdmissionSettings;
 import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
 import io.paddock.server.ensemble.reconfig.ListedServers;
+import io.paddock.server.ensemble.reconfig.PublishedAddresses;
 import io.paddock.server.ensemble.reconfig.RaftMembers;
 import io.paddock.server.process.RestartHandler;
 import java.io.IOException;
@@ -21,6 +22,7 @@ record AdmissionHost(
         RaftSettings raft,
         Set<Option> options,
         ListedServers listed,
+        PublishedAddresses published,
         StoreHealth store,
         FatalHandler fatal,
         RestartHandler restarts)
@@ -52,7 +54,7 @@ record AdmissionHost(
 
     @Override
     public List<RaftMember> current(List<RaftMember> members) {
-        return listed.current(members);
+        return published.applyTo(members);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble;
 
 import io.paddock.command.EnsembleFormat;
+import io.paddock.command.FormatFeature;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
@@ -11,11 +12,12 @@ import io.paddock.server.ensemble.protocol.Presence;
 import io.paddock.server.ensemble.reconfig.AbsentObservers;
 import io.paddock.server.ensemble.reconfig.ConfigNode;
 import io.paddock.server.ensemble.reconfig.DynamicFile;
-import io.paddock.server.ensemble.reconfig.EarlierAddresses;
 import io.paddock.server.ensemble.reconfig.EnsembleMirror;
 import io.paddock.server.ensemble.reconfig.ListedFile;
 import io.paddock.server.ensemble.reconfig.ListedMembers;
 import io.paddock.server.ensemble.reconfig.ListedServers;
+import io.paddock.server.ensemble.reconfig.MemberAddresses;
+import io.paddock.server.ensemble.reconfig.MemberMoves;
 import io.paddock.server.ensemble.reconfig.ReconfigCoordinator;
 import io.paddock.server.ensemble.replica.FormatAgreement;
 import io.paddock.server.ensemble.replica.Leadership;
@@ -56,7 +58,9 @@ public final class EnsembleDuties {
     private final AbsentObservers absent;
     private final ListedFile listedFile;
     private final DynamicFile dynamicFile;
-    private final EarlierAddresses earlierAddresses;
+    private final MemberAddresses addresses;
+    private final MemberMoves moves;
+    private final ConfigNode config;
     private final StopWait stopWait;
     private final FormatAgreement formats;
     private final BooleanSupplier isDue;
@@ -91,12 +95,18 @@ public final class EnsembleDuties {
 
         ListedServers servers = membership.listed();
         this.absent = new AbsentObservers(servers, config, peers, worker);
-        this.members = new ReconfigCoordinator(self, settings.syncLimitMs(), raft, peers, config, servers, absent);
-        this.mirror = new EnsembleMirror(config, servers, absent, batcher, membership.owner());
-        this.listed = new ListedMembers(self, servers, config, mirror, peers, worker);
+        this.config = config;
+        this.addresses = new MemberAddresses(
+                peers,
+                servers,
+                membership.published(),
+                () -> FormatFeature.MEMBER_MOVES.isIn(published.machine().format()));
+        this.members = new ReconfigCoordinator(self, settings.syncLimitMs(), raft, peers, config, addresses, absent);
+        this.mirror = new EnsembleMirror(config, addresses, absent, batcher, membership.owner());
+        this.listed = new ListedMembers(self, addresses, config, mirror, peers, worker);
         this.listedFile = membership.listedFile();
-        this.dynamicFile = new DynamicFile(settings, config, servers);
-        this.earlierAddresses = new EarlierAddresses(servers, config);
+        this.dynamicFile = new DynamicFile(settings, config, addresses);
+        this.moves = new MemberMoves(addresses, config, mirror, worker);
         this.stopWait = new StopWait(self, settings.stopWaitSeconds(), raft, leadership, peers);
         this.isDue = replication.idleness().slowedTo(IDLE_PERIOD);
         this.formats = new FormatAgreement(
@@ -133,7 +143,11 @@ public final class EnsembleDuties {
         if (leadership.role() != Leadership.ServingRole.ALONE) {
             dynamicFile.update();
         }
-        earlierAddresses.find(raft, admission.heardLeader(), admission.inviters());
+        if (addresses.areInLog().getAsBoolean()) {
+            addresses.published().end();
+        } else {
+            addresses.published().follow(config);
+        }
     }
 
     /** Waits until the ensemble can spare this server, for {@code paddock.stopWaitSeconds} at most. The thread that stops it. */
@@ -182,9 +196,10 @@ public final class EnsembleDuties {
         formats.askForOldestWritten();
         formats.run(raft.members().stream().map(RaftMember::id).toList(), leadsNewEnsemble.getAsBoolean());
         if (!isStandalone) {
+            boolean areAddressesRight = moves.run(raft, members);
             boolean isMirrored = mirror.run(raft, members);
             boolean isAsListed = listed.run(raft, members);
-            hasOpenWork = !isMirrored || !isAsListed;
+            hasOpenWork = !areAddressesRight || !isMirrored || !isAsListed;
             absent.run(raft, members);
         }
         batcher.move();

@@ -16,6 +16,7 @@ import io.paddock.server.ensemble.admission.RecordFile;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.reconfig.ListedFile;
 import io.paddock.server.ensemble.reconfig.ListedServers;
+import io.paddock.server.ensemble.reconfig.PublishedAddresses;
 import io.paddock.server.ensemble.replica.FormatCheck;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.ProductVersion;
@@ -32,6 +33,7 @@ import java.time.Instant;
  * @param raft how it replicates
  * @param listed where its configuration finds the servers
  * @param listedFile keeps {@code listed} up to date
+ * @param published the addresses in {@code /zookeeper/config}, while the log does not have them
  * @param snapshots its checkpoints
  * @param peers the channel to the others, open
  * @param admission decides how it takes part
@@ -40,6 +42,7 @@ public record Membership(
         RaftSettings raft,
         ListedServers listed,
         ListedFile listedFile,
+        PublishedAddresses published,
         SnapshotFiles snapshots,
         PeerChannel peers,
         Admission admission) {
@@ -113,10 +116,10 @@ public record Membership(
             RestartHandler restart,
             ProbePorts startupPorts)
             throws IOException {
-        ListedServers listed = ListedServers.open(
-                data.root(), config.ensemble().members(), config.ensemble().reconfigEnabled());
-        RaftSettings raft =
-                MembershipFactory.raft(config, RecordFile.serverAt(data.root()), data.log(), keys, listed.moved());
+        ListedServers listed =
+                new ListedServers(config.ensemble().members(), config.ensemble().reconfigEnabled());
+        PublishedAddresses published = new PublishedAddresses(data.root());
+        RaftSettings raft = MembershipFactory.raft(config, RecordFile.serverAt(data.root()), data.log(), keys);
         new UnusedStandalone(data, raft, own).renew();
         RecordFile recordFile = new RecordFile(data.root(), data.log(), raft.cluster(), raft.serverId());
         EarlierFiles.convert(recordFile, raft.logDirectory());
@@ -124,7 +127,13 @@ public record Membership(
                 recordFile,
                 diskOf(raft, own),
                 new AdmissionHost(
-                        raft, AdmissionHost.options(config, own.isKnownToBeNew()), listed, own, fatal, restart));
+                        raft,
+                        AdmissionHost.options(config, own.isKnownToBeNew()),
+                        listed,
+                        published,
+                        own,
+                        fatal,
+                        restart));
         if (own.logCorruption().isPresent()) {
             admission.logIsCorrupt(own.logCorruption().get());
         }
@@ -132,7 +141,6 @@ public record Membership(
         SnapshotFiles snapshots = SnapshotFiles.open(data.checkpoints());
         PeerChannel peers =
                 new PeerChannel(MembershipFactory.peers(config, raft), admission, snapshots, requests, loops, fatal);
-        listed.takeOwnHostFrom(peers::ownHost);
         ListedFile file = new ListedFile(config.ensemble(), listed, peers::listedAre);
         try (startupPorts) {
             OwnAddress.review(config.ensemble());
@@ -140,9 +148,10 @@ public record Membership(
             admission.start(peers);
             awaitRaft(admission, file, startupPorts);
             return new Membership(
-                    MembershipFactory.withLines(raft, listed.listed(), own.isKnownToBeNew()),
+                    MembershipFactory.withLines(raft.with(peers::raftAddressOf), listed.listed(), own.isKnownToBeNew()),
                     listed,
                     file,
+                    published,
                     snapshots,
                     peers,
                     admission);

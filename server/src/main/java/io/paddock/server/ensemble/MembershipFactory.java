@@ -2,8 +2,8 @@ package io.paddock.server.ensemble;
 
 import io.paddock.raft.HostAddresses;
 import io.paddock.raft.LogLimits;
-import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerAuthentication;
+import io.paddock.raft.PeerLocator;
 import io.paddock.raft.PeerTls;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftSettings;
@@ -13,7 +13,9 @@ import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.config.PeerTlsSettings;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.config.TlsSettings;
-import io.paddock.server.ensemble.peer.PeerAddress;
+import io.paddock.server.ensemble.address.AddressTable;
+import io.paddock.server.ensemble.address.ClientPorts;
+import io.paddock.server.ensemble.address.ServerAddress;
 import io.paddock.server.ensemble.peer.PeerSettings;
 import io.paddock.server.ensemble.reconfig.RaftMembers;
 import io.paddock.server.security.auth.PeerSasl;
@@ -23,10 +25,8 @@ import io.paddock.server.security.tls.TlsMaterial;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
 
 /** The settings of replication that follow from the configuration: members, addresses, and limits of the log. */
 public final class MembershipFactory {
@@ -49,8 +49,7 @@ public final class MembershipFactory {
      *
      * @param storedId the id in this server's data, if it has any. A standalone server takes it before the one in myid and ZooKeeper 3.9.5's default
      */
-    public static RaftSettings raft(
-            ServerConfig config, OptionalInt storedId, Path logDirectory, KeyFiles keys, MovedAddresses moved)
+    public static RaftSettings raft(ServerConfig config, OptionalInt storedId, Path logDirectory, KeyFiles keys)
             throws IOException {
         EnsembleSettings ensemble = config.ensemble();
         RaftTimeouts timeouts = RaftTimeouts.ofTicks(ensemble.tickTimeMs(), ensemble.syncLimitTicks());
@@ -73,7 +72,7 @@ public final class MembershipFactory {
                 logLimits(config),
                 peerTls(config, keys, hosts),
                 peerProof(config, members),
-                moved,
+                PeerLocator.NONE,
                 hosts);
     }
 
@@ -101,7 +100,7 @@ public final class MembershipFactory {
                 raft.limits(),
                 raft.tls(),
                 raft.proof(),
-                raft.moved(),
+                raft.locator(),
                 raft.hosts());
     }
 
@@ -186,24 +185,22 @@ public final class MembershipFactory {
     /** For {@link io.paddock.server.ensemble.peer.PeerChannel}. */
     public static PeerSettings peers(ServerConfig config, RaftSettings raft) {
         RaftMember self = self(raft.members(), raft.serverId());
-        Map<Integer, PeerAddress> others = raft.members().stream()
-                .filter(member -> member.id() != self.id())
-                .collect(Collectors.toMap(RaftMember::id, member -> new PeerAddress(member.host(), member.peerPort())));
+        ClientPorts clientPorts = config.ensemble().self().map(ClientPorts::of).orElse(ClientPorts.NONE);
+        AddressTable.OwnLine own = new AddressTable.OwnLine(
+                self.id(), ServerAddress.of(self), clientPorts, !isReconfigurable(config.ensemble()));
         return new PeerSettings(
                 self.id(),
                 raft.cluster(),
                 raft.bindHost(),
                 self.peerPort(),
-                others,
+                AddressTable.of(own, raft.members()),
                 RaftMember.votes(raft.members()),
-                isReconfigurable(config.ensemble()),
                 isReconfigurable(config.ensemble()) ? "" : RaftMember.roster(raft.members()),
                 Math.max(PeerSettings.FRAME_BYTES_MAX, entryBytesMax(config)),
                 config.ensemble().syncLimitMs(),
                 raft.timeouts().heartbeatMs(),
                 raft.tls(),
                 raft.proof(),
-                raft.moved(),
                 raft.hosts());
     }
 }

@@ -8,7 +8,6 @@ import io.paddock.command.EnsembleFormat;
 import io.paddock.command.EntryCodec;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.raft.DurableFiles;
-import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.RaftSettings;
 import io.paddock.raft.ratis.KeptLog;
 import io.paddock.server.config.ServerConfig;
@@ -73,8 +72,7 @@ public final class OlderEnsembleCheck {
         if (stored.filter(own -> own.format() >= EnsembleFormat.OLDEST_WRITTEN).isPresent()) {
             return;
         }
-        RaftSettings raft =
-                MembershipFactory.raft(config, OptionalInt.empty(), data.log(), new KeyFiles(), MovedAddresses.NONE);
+        RaftSettings raft = MembershipFactory.raft(config, OptionalInt.empty(), data.log(), new KeyFiles());
         Map<Integer, PeerStatus> answers = ask(MembershipFactory.peers(config, raft));
         Optional<String> obstacle = obstacle(stored, answers);
         if (obstacle.isPresent() && !logHasRaise(data, raft)) {

@@ -34,7 +34,6 @@ import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.write.WriteBatcher;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -198,7 +197,6 @@ public final class PeerRequestHandler implements PeerHandler {
                 parts.map(open -> open.steady().get()).orElse(SteadyTime.NONE),
                 running.map(open -> open.presence().get()),
                 Optional.empty(),
-                OptionalInt.empty(),
                 Optional.empty());
     }
 

@@ -2,7 +2,6 @@ package io.paddock.server.migration;
 
 import io.paddock.raft.DurableFiles;
 import io.paddock.raft.FatalHandler;
-import io.paddock.raft.MovedAddresses;
 import io.paddock.server.config.Role;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.MembershipFactory;
@@ -146,7 +145,7 @@ public final class Takeover {
         return MembershipFactory.peers(
                 of,
                 MembershipFactory.raft(
-                        of, OptionalInt.empty(), DataDirectory.of(of).log(), new KeyFiles(), MovedAddresses.NONE));
+                        of, OptionalInt.empty(), DataDirectory.of(of).log(), new KeyFiles()));
     }
 
     /** Returns when the switch is requested and ZooKeeper has stopped. */

@@ -1,6 +1,5 @@
 package io.paddock.server.tool;
 
-import io.paddock.raft.MovedAddresses;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.EnsembleMember;
@@ -125,7 +124,7 @@ public final class MigrateMain {
                 }
             }
             MembershipFactory.raft(
-                    config, OptionalInt.empty(), DataDirectory.of(config).log(), keys, MovedAddresses.NONE);
+                    config, OptionalInt.empty(), DataDirectory.of(config).log(), keys);
             checkOwnName(config, keys);
             if (!config.ensemble().isStandalone() && config.peerTls().connectsWithTls()) {
                 keys.load(config.peerTls().tls()).get().requireMutualTrust();

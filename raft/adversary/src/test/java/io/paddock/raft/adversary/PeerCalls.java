@@ -1,5 +1,6 @@
 package io.paddock.raft.adversary;
 
+import io.paddock.raft.LogMembership;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.PeerAnswer;
@@ -53,8 +54,8 @@ final class PeerCalls implements PeerNetwork {
     }
 
     @Override
-    public void locate(List<RaftMember> newest, List<RaftMember> others) {
-        members = newest;
+    public void locate(LogMembership newest, List<RaftMember> others) {
+        members = newest.servers();
         further = others;
     }
 

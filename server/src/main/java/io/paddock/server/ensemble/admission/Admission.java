@@ -1,7 +1,6 @@
 package io.paddock.server.ensemble.admission;
 
 import io.paddock.raft.LogContent;
-import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.PeerGuard;
 import io.paddock.raft.PeerState;
@@ -67,7 +66,6 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private volatile Optional<String> contradiction = Optional.empty();
     private volatile Optional<String> damage = Optional.empty();
     private volatile Optional<Standstill> standstill = Optional.empty();
-    private volatile Optional<HeardLeader> heardLeader = Optional.empty();
     private volatile String progress = "";
     private volatile boolean hasEnded;
     private volatile OptionalLong writingSinceMs = OptionalLong.empty();
@@ -83,7 +81,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
         /** Returns the current settings. Any thread; must not block. */
         AdmissionSettings settings();
 
-        /** Returns members of the log with the addresses that they have now. Any thread; must not block. */
+        /** Returns members of the log with the addresses that the ensemble has recorded. Any thread; must not block. */
         List<RaftMember> current(List<RaftMember> members);
 
         /** Returns whether the store is known to be corrupt. */
@@ -118,9 +116,6 @@ public final class Admission implements PeerGuard, AutoCloseable {
         /** May be repeated, also after a crash. */
         void run() throws IOException;
     }
-
-    /** A leader, and the members that it has reported, at the addresses that it knows. */
-    public record HeardLeader(int id, LogMembership membership) {}
 
     private record Running(RaftNode raft, Replica replica) {}
 
@@ -288,11 +283,6 @@ public final class Admission implements PeerGuard, AutoCloseable {
                 .collect(Collectors.toUnmodifiableMap(
                         peer -> peer,
                         peer -> results.replies().get(peer).report().clusterId()));
-        results.replies().forEach((peer, reply) -> {
-            if (reply.report().leads() && !step.foreign().contains(peer)) {
-                heardLeader = Optional.of(new HeardLeader(peer, reply.report().membership()));
-            }
-        });
         ServerReport own = ServerReport.of(step.state(), facts);
         findStandstill(own, facts, results);
         running.ifPresent(parts -> act(parts, before, step));
@@ -476,6 +466,18 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return state.record().counters().incarnation();
     }
 
+    /** Returns the last incarnation of a peer that this server has confirmed, or 0. For this server, returns its own. */
+    public long startOf(int server) {
+        return server == file.server()
+                ? incarnation()
+                : state.record().counters().starts().getOrDefault(server, 0L);
+    }
+
+    /** Called when {@link PeerNetwork#hasNewAddress} may have become true. Does not block. */
+    public void addressesChanged() {
+        wakeups.release();
+    }
+
     /** Returns the account that this server gives of itself now. */
     public ServerReport report() {
         return ServerReport.of(state, facts(Optional.empty()));
@@ -527,16 +529,6 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return trouble.isEmpty() ? "" : "Server " + file.server() + " " + trouble + ".";
     }
 
-    /** Returns the last other server that has answered as the leader. Does not block. */
-    public Optional<HeardLeader> heardLeader() {
-        return heardLeader;
-    }
-
-    /** Returns the members in the last invitation, until this server serves. Does not block. */
-    public LogMembership inviters() {
-        return calls.map(open -> open.contacts().inviters()).orElse(LogMembership.NONE);
-    }
-
     /** Returns why the ensemble cannot elect a leader, if the data of a server is among the causes. Does not block. */
     public Optional<Standstill> standstill() {
         return standstill.filter(Standstill::concernsData);
@@ -581,7 +573,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
         change(record -> record.with(record.counters().restarted(newer)));
     }
 
-    /** Takes the addresses of a server that misses this one. */
+    /** Takes the membership of a server that misses this one. */
     public void invited(PeerAnswer invitation) {
         calls.ifPresent(open -> open.contacts().invited(invitation.report()));
         wakeups.release();

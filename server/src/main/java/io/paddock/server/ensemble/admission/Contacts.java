@@ -24,9 +24,9 @@ final class Contacts {
     private final PeerNetwork network;
     private final Probes probes;
     private volatile Optional<ServerReport> invitation = Optional.empty();
-    private volatile LogMembership inviters = LogMembership.NONE;
+    private LogMembership inviters = LogMembership.NONE;
     private Phase phase = Phase.FENCED;
-    private volatile ServerReport.Service service = ServerReport.Service.NOT_YET;
+    private ServerReport.Service service = ServerReport.Service.NOT_YET;
     private long sinceMs;
     private long invitedMs;
 
@@ -35,14 +35,9 @@ final class Contacts {
         this.probes = probes;
     }
 
-    /** Another server misses this one, which may know none of the current members or addresses. Any thread. */
+    /** Another server misses this one, which may know none of the current members. Any thread. */
     void invited(ServerReport leader) {
         invitation = Optional.of(leader);
-    }
-
-    /** Returns the members in the last invitation, until this server serves. Any thread. */
-    LogMembership inviters() {
-        return service == ServerReport.Service.SERVING ? LogMembership.NONE : inviters;
     }
 
     /**
@@ -76,26 +71,13 @@ final class Contacts {
             invitedMs = facts.nowMs();
             replies.forEach((peer, reply) -> {
                 ServerReport ofPeer = reply.report();
-                boolean isDue = ofPeer.membership().includes(facts.self())
-                        ? seeksElsewhere(ofPeer, facts.settings(), own)
-                        : missing.contains(peer) || needsVote(own, peer, ofPeer);
+                boolean isDue = !ofPeer.membership().includes(facts.self())
+                        && (missing.contains(peer) || needsVote(own, peer, ofPeer));
                 if (isDue && !step.foreign().contains(peer)) {
                     network.invite(peer, PeerAnswer.of(step.state(), facts, peer));
                 }
             });
         }
-    }
-
-    /**
-     * A peer whose log has the addresses from before a move may reach nobody whom it could ask for the new ones. Without
-     * {@code reconfigEnabled} it follows its own lines, which may differ from these for good.
-     */
-    private static boolean seeksElsewhere(ServerReport ofPeer, AdmissionSettings settings, ServerReport own) {
-        return settings.has(AdmissionSettings.Option.RECONFIG)
-                && !ofPeer.isServing()
-                && own.membership().servers().stream()
-                        .filter(server -> server.id() == settings.self())
-                        .anyMatch(here -> ofPeer.membership().servers().stream().noneMatch(here::isAtSameAddressesAs));
     }
 
     /** Without a leader, a voter that has missed a membership change can learn of the new voters only from them. */
@@ -121,7 +103,7 @@ final class Contacts {
     private Set<Integer> locate(Step step, ServerReport own, AdmissionSettings settings) {
         List<RaftMember> further = new ArrayList<>(own.membership().servers());
         further.addAll(inviters.servers());
-        network.locate(step.membership().servers(), further);
+        network.locate(step.membership(), further);
         Set<Integer> known = new TreeSet<>();
         further.forEach(server -> known.add(server.id()));
         step.membership().servers().forEach(server -> known.add(server.id()));

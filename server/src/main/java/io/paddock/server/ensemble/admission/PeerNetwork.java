@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.admission;
 
+import io.paddock.raft.LogMembership;
 import io.paddock.raft.RaftMember;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -12,7 +13,12 @@ public interface PeerNetwork {
      * @param members the newest membership
      * @param further other servers that are to be probed
      */
-    void locate(List<RaftMember> members, List<RaftMember> further);
+    void locate(LogMembership members, List<RaftMember> further);
+
+    /** Returns whether a peer may be at an address that no probe has tried. */
+    default boolean hasNewAddress(int peer) {
+        return false;
+    }
 
     /** Returns the result of {@link Admission#answer} at a peer. */
     CompletionStage<PeerAnswer> probe(int peer);

@@ -81,7 +81,9 @@ final class Probes {
             }
             if (announceTo.contains(id) && peer.reply.isPresent()) {
                 announce(id, peer);
-            } else if (peer.isUrgent || (wanted.contains(id) && clockMs.getAsLong() - peer.calledMs >= pauseMs)) {
+            } else if (peer.isUrgent
+                    || network.hasNewAddress(id)
+                    || (wanted.contains(id) && clockMs.getAsLong() - peer.calledMs >= pauseMs)) {
                 probe(id, peer, counters);
             } else if (!wanted.contains(id)) {
                 peer.reply = Optional.empty();

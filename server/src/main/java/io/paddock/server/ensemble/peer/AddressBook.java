@@ -1,98 +1,110 @@
 package io.paddock.server.ensemble.peer;
 
 import io.paddock.quorum.Voters;
+import io.paddock.raft.LogMembership;
 import io.paddock.raft.RaftMember;
 import io.paddock.server.config.HostPort;
+import io.paddock.server.ensemble.address.AddressTable;
+import io.paddock.server.ensemble.address.ServerAddress;
 import io.paddock.server.ensemble.admission.PeerNetwork;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
 
 /**
- * The other servers that this one knows, from its {@code server.N} lines and from Raft. Both may change while it runs.
- * Guarded by this.
+ * The other servers that this one knows, and the current {@link AddressTable}. Changes are guarded by this; the table and
+ * the routes are read without a lock.
  */
 final class AddressBook {
     private final PeerSettings settings;
-    private final OwnPort ownPort;
-    private final Set<Integer> unreachable = new HashSet<>();
-    private Map<Integer, PeerAddress> listed;
     private Voters listedVoters;
     private String roster;
-    /** Empty until Raft has reported any. */
+    /** Empty until admission has reported any. */
     private List<RaftMember> members = List.of();
 
-    private Map<Integer, PeerAddress> addresses;
-    private List<RaftMember> further = List.of();
-    private Optional<String> ownHost = Optional.empty();
+    private volatile AddressTable table;
+
+    /** The routes to the members, and to listed servers that may become members without a client's request. */
+    private volatile Map<Integer, PeerAddress> addresses = Map.of();
+
+    private volatile Map<Integer, String> raftAddresses = Map.of();
 
     AddressBook(PeerSettings settings) {
         this.settings = settings;
-        ownPort = new OwnPort(settings.serverId(), settings.port());
-        listed = settings.others();
         listedVoters = settings.voters();
         roster = settings.roster();
-        addresses = listed;
+        table = settings.addresses();
+        findRoutes();
     }
 
     /** Replaces the servers of the configuration. */
     synchronized void listedAre(List<RaftMember> lines) {
-        Map<Integer, PeerAddress> others = new HashMap<>();
-        lines.forEach(line -> others.put(line.id(), new PeerAddress(line.host(), line.peerPort())));
-        others.remove(settings.serverId());
-        listed = Map.copyOf(others);
         listedVoters = RaftMember.votes(lines);
         roster = RaftMember.roster(lines);
-        merge();
+        change(known -> known.withLines(lines));
     }
 
     /** See {@link PeerNetwork#locate}. */
-    synchronized void locate(List<RaftMember> current, List<RaftMember> others) {
-        members = List.copyOf(current);
-        further = List.copyOf(others);
-        merge();
+    synchronized void locate(LogMembership newest, List<RaftMember> further) {
+        members = newest.servers();
+        change(known -> known.withLog(newest, further));
     }
 
-    /** Unless clients may change the members, configured addresses take precedence over those in the log. */
-    private void merge() {
-        Map<Integer, PeerAddress> known = new HashMap<>();
-        members.forEach(member -> known.put(member.id(), current(member)));
-        known.remove(settings.serverId());
-        if (members.isEmpty() || !settings.reconfigurable()) {
-            known.putAll(listed);
+    /** Replaces the table, and returns the new one. */
+    synchronized AddressTable change(UnaryOperator<AddressTable> change) {
+        table = change.apply(table);
+        findRoutes();
+        return table;
+    }
+
+    private void findRoutes() {
+        Set<Integer> ids = new HashSet<>();
+        members.forEach(member -> ids.add(member.id()));
+        if (members.isEmpty() || table.own().prefersLines()) {
+            ids.addAll(table.lines().keySet());
         }
-        addresses = Map.copyOf(known);
-        addresses.values().forEach(address -> settings.hosts().prepare(address.host()));
+        ids.remove(settings.serverId());
+        Map<Integer, PeerAddress> peerPorts = new HashMap<>();
+        Map<Integer, String> raftPorts = new HashMap<>();
+        for (int id : ids) {
+            table.route(id).ifPresent(route -> {
+                peerPorts.put(id, PeerAddress.of(route));
+                raftPorts.put(id, route.raft().toString());
+                settings.hosts().prepare(route.host());
+            });
+        }
+        addresses = Map.copyOf(peerPorts);
+        raftAddresses = Map.copyOf(raftPorts);
     }
 
-    private PeerAddress current(RaftMember member) {
-        HostPort remembered = new HostPort(member.host(), member.peerPort());
-        HostPort now = member.peerPort() == RaftMember.NO_PORT
-                ? remembered
-                : HostPort.parse(settings.moved().current(member.id(), remembered.toString()));
-        PeerAddress address = new PeerAddress(now.host(), now.port());
-        return now.isAnyHost() || now.port() == RaftMember.NO_PORT
-                ? listed.getOrDefault(member.id(), address)
-                : address;
+    AddressTable table() {
+        return table;
     }
 
     /** Returns the addresses of all other servers. */
-    synchronized Map<Integer, PeerAddress> addresses() {
+    Map<Integer, PeerAddress> addresses() {
         return addresses;
     }
 
     /** Returns the address of a server, also of one that is no member. */
-    synchronized Optional<PeerAddress> addressOf(int server) {
-        return Optional.ofNullable(addresses.getOrDefault(server, listed.get(server)))
-                .or(() -> further.stream()
-                        .filter(member -> member.id() == server)
-                        .map(this::current)
-                        .findFirst());
+    Optional<PeerAddress> addressOf(int server) {
+        return Optional.ofNullable(addresses.get(server))
+                .or(() -> table.route(server).map(PeerAddress::of));
+    }
+
+    /** Returns the address of a member's Raft port. */
+    Optional<String> raftAddressOf(int server) {
+        return Optional.ofNullable(raftAddresses.get(server));
+    }
+
+    /** Returns all addresses at which a member may run, and none for another server. */
+    List<PeerAddress> placesOf(int server) {
+        List<ServerAddress> places = addresses.containsKey(server) ? table.candidates(server) : List.of();
+        return places.stream().map(PeerAddress::of).toList();
     }
 
     /** Returns the voters of Raft, or at first those of the configuration. */
@@ -106,42 +118,9 @@ final class AddressBook {
     }
 
     /** Returns the host of another server, unless it is unknown or stands for all addresses. */
-    synchronized Optional<String> hostOf(int server) {
+    Optional<String> hostOf(int server) {
         return Optional.ofNullable(addresses.get(server))
                 .map(PeerAddress::host)
                 .filter(host -> !new HostPort(host, 0).isAnyHost());
-    }
-
-    /** Records whether the last request for the status of a server had an answer. */
-    synchronized void asked(int server, boolean hasAnswered) {
-        if (hasAnswered) {
-            unreachable.remove(server);
-        } else {
-            unreachable.add(server);
-        }
-    }
-
-    /** Returns the peer port at which another server has not answered the last request. */
-    synchronized OptionalInt unreachablePortOf(int server) {
-        return Stream.ofNullable(addresses.get(server))
-                .filter(address -> unreachable.contains(server))
-                .mapToInt(PeerAddress::port)
-                .filter(port -> port != RaftMember.NO_PORT)
-                .findFirst();
-    }
-
-    /** Returns what is known about the peer port of this server. */
-    OwnPort ownPort() {
-        return ownPort;
-    }
-
-    /** Records the host at which another server finds this one. */
-    synchronized void ownHostIs(String host) {
-        ownHost = Optional.of(host);
-    }
-
-    /** Returns that host, once a server has reported it. */
-    synchronized Optional<String> ownHost() {
-        return ownHost;
     }
 }

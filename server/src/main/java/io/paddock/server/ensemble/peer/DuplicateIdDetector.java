@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.peer;
 import io.paddock.server.ensemble.protocol.PeerMessage;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -10,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 
 /**
  * Detects two servers with the same id. When a server introduces a new start, its previous start must have ended.
@@ -28,14 +29,15 @@ final class DuplicateIdDetector {
         CompletableFuture<Long> incarnationAt(int server, PeerAddress address, long expected);
     }
 
-    private final Supplier<Map<Integer, PeerAddress>> addresses;
+    private final IntFunction<List<PeerAddress>> addresses;
     private final Visits visits;
     /** The machine from which each server last connected. */
     private final Map<Integer, String> hosts = new ConcurrentHashMap<>();
-    /** Servers that are being contacted. They contact this server too, and must get a reply at once. */
+    /** Servers that are being contacted. They may probe this server in turn, and must get a reply at once. */
     private final Set<Integer> sought = ConcurrentHashMap.newKeySet();
 
-    DuplicateIdDetector(Supplier<Map<Integer, PeerAddress>> addresses, Visits visits) {
+    /** @param addresses returns all addresses at which a member may run */
+    DuplicateIdDetector(IntFunction<List<PeerAddress>> addresses, Visits visits) {
         this.addresses = addresses;
         this.visits = visits;
     }
@@ -55,14 +57,14 @@ final class DuplicateIdDetector {
         boolean isNewRun = lastSeen != 0
                 && hello.incarnation() != lastSeen
                 && (hello.purpose() == PeerMessage.Purpose.JOIN || hello.previousIncarnation() < lastSeen);
-        PeerAddress configured = addresses.get().get(server);
-        if (!isNewRun || configured == null || !sought.add(server)) {
+        List<PeerAddress> known = isNewRun ? addresses.apply(server) : List.of();
+        if (known.isEmpty() || (!sought.add(server) && hello.purpose() != PeerMessage.Purpose.JOIN)) {
             return Optional.empty();
         }
         try {
-            Set<PeerAddress> places = new LinkedHashSet<>();
-            places.add(configured);
-            places.add(new PeerAddress(hosts.getOrDefault(server, configured.host()), configured.port()));
+            Set<PeerAddress> places = new LinkedHashSet<>(known);
+            PeerAddress first = known.getFirst();
+            places.add(new PeerAddress(hosts.getOrDefault(server, first.host()), first.port()));
             return firstWith(lastSeen, hello, places);
         } finally {
             sought.remove(server);

@@ -6,9 +6,12 @@ import io.netty.handler.timeout.IdleState;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.ensemble.address.Announcement;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.PeerAnswer;
 import io.paddock.server.ensemble.admission.RollbackCounters;
+import io.paddock.server.ensemble.protocol.AnnouncementCodec;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
 import io.paddock.server.ensemble.protocol.LeaseVersion;
@@ -47,6 +50,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     record Host(
             PeerSettings settings,
             AddressBook book,
+            PeerSearch search,
             Admission admission,
             DuplicateIdDetector duplicates,
             Set<String> refusals,
@@ -151,7 +155,6 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
 
     private void welcome(ChannelHandlerContext context, long lastSeen) {
         state = State.OPEN;
-        host.book().addressOf(server).ifPresent(known -> host.book().ownPort().reached());
         Connections.send(
                 context.channel(),
                 new PeerMessage.Welcome(
@@ -255,13 +258,19 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     private PeerStatus status() {
         return host.handler()
                 .status()
-                .forAskerAt(host.book().hostOf(server), host.admission().answer(server))
-                .withAskerPort(host.book().unreachablePortOf(server));
+                .forAskerAt(host.book().hostOf(server), host.admission().answer(server));
     }
 
     private void answer(ChannelHandlerContext context, PeerMessage.Question question) {
         if (question.equals(LeaseVersion.QUESTION)) {
             Connections.send(context.channel(), LeaseVersion.CONFIRMATION);
+            return;
+        }
+        Optional<Announcement> heard = AnnouncementCodec.decode(question.bytes());
+        if (heard.isPresent() && server >= EnsembleMember.ID_MIN && server <= EnsembleMember.ID_MAX) {
+            host.search().hear(server, heard.get());
+            Connections.send(
+                    context.channel(), new PeerMessage.StatusReply(host.search().announcement()));
             return;
         }
         host.blocking().execute(() -> {

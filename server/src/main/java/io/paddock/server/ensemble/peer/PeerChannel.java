@@ -2,10 +2,13 @@ package io.paddock.server.ensemble.peer;
 
 import io.paddock.raft.CheckpointSource;
 import io.paddock.raft.FatalHandler;
+import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.Quorum;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.ensemble.address.AddressTable;
+import io.paddock.server.ensemble.address.ClientPorts;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.ClusterId;
 import io.paddock.server.ensemble.admission.PeerAnswer;
@@ -34,6 +37,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -70,6 +74,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     private final LeaderWait leaderWait;
     private final Acceptance acceptance;
     private final AddressBook book;
+    private final PeerSearch search;
 
     /** The last refusal of each server that was logged. */
     private final Map<Integer, String> refusals = new ConcurrentHashMap<>();
@@ -93,6 +98,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         this.handler = handler;
         this.fatal = fatal;
         this.book = new AddressBook(settings);
+        this.search = new PeerSearch(book, admission, new SearchRequests());
         this.acceptance = new Acceptance(
                 () -> Quorum.of(book.voters()), () -> admission.state().hasServed(), fatal);
         this.transport = new PeerTransport(settings, loops.first());
@@ -101,8 +107,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         this.leaderKnock = new LeaderKnock(transport.loop(), this::knock);
         this.statusLinks = new StatusLinks(transport.loop(), this::dial, transport::computesHandshakes);
         this.leaderWait = new LeaderWait(transport.loop(), book::addresses, this::standingAt, handler::onWaiting);
-        handler.findMissingServersWith(
-                () -> leaderWait.isWaiting() ? book.ownPort().explain(leaderWait.missingServers()) : "");
+        handler.findMissingServersWith(() -> leaderWait.isWaiting() ? leaderWait.missingServers() : "");
     }
 
     /**
@@ -113,8 +118,9 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         InboundPeer.Host host = new InboundPeer.Host(
                 settings,
                 book,
+                search,
                 admission,
-                new DuplicateIdDetector(book::addresses, this::incarnationAt),
+                new DuplicateIdDetector(book::placesOf, this::incarnationAt),
                 ConcurrentHashMap.newKeySet(),
                 snapshots,
                 handler,
@@ -125,29 +131,36 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     }
 
     @Override
-    public void locate(List<RaftMember> members, List<RaftMember> further) {
+    public void locate(LogMembership members, List<RaftMember> further) {
         book.locate(members, further);
     }
 
     @Override
+    public boolean hasNewAddress(int peer) {
+        return search.needsSearch(peer);
+    }
+
+    @Override
     public CompletionStage<PeerAnswer> probe(int peer) {
-        return requestStatus(peer)
-                .whenComplete((status, failure) -> logRefusal(peer, failure))
-                .thenApply(bytes -> supportedStatus(peer, bytes))
-                .thenApply(status -> {
-                    if (admission.accepts(status.clusterId())) {
-                        status.askerHost().ifPresent(book::ownHostIs);
-                    }
-                    return status.answer().orElseThrow();
-                });
+        return search.probe(peer).whenComplete((answer, failure) -> logRefusal(peer, failure));
+    }
+
+    private final class SearchRequests implements PeerSearch.Requests {
+        @Override
+        public CompletableFuture<PeerStatus> status(int server, PeerAddress address) {
+            CompletableFuture<Bytes> answer = new CompletableFuture<>();
+            transport.onLoop(() -> statusLinks.request(target(server, address, PeerMessage.Purpose.PROBE), answer));
+            return answer.thenApply(bytes -> supportedStatus(server, bytes));
+        }
+
+        @Override
+        public CompletableFuture<Bytes> ask(int server, PeerMessage.Question question) {
+            return onStatusLink(server, (target, answer) -> statusLinks.ask(target, question, answer));
+        }
     }
 
     private CompletableFuture<Bytes> requestStatus(int server) {
-        CompletableFuture<Bytes> status = onStatusLink(server, statusLinks::request);
-        // Not part of the result, so that a failure here does not reach the caller.
-        CompletableFuture<?> _ = status.whenComplete((bytes, failure) -> book.asked(server, failure == null))
-                .thenAccept(bytes -> book.ownPort().compare(server, bytes));
-        return status;
+        return onStatusLink(server, statusLinks::request);
     }
 
     /** Fails for a server of a release before 0.7.0, which thus counts as unreachable. */
@@ -187,14 +200,14 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                                 visit(server, PeerMessage.Purpose.PROBE).thenApply(PeerMessage.Welcome::standing)));
     }
 
-    private static IOException unknownAddress(int server) {
+    static IOException unknownAddress(int server) {
         return new IOException("the address of server " + server + " is not known");
     }
 
     private void logRefusal(int peer, Throwable failure) {
-        if (failure instanceof RefusedException
-                && !failure.getMessage().equals(refusals.put(peer, failure.getMessage()))) {
-            LOG.warn("{}", failure.getMessage());
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof RefusedException && !cause.getMessage().equals(refusals.put(peer, cause.getMessage()))) {
+            LOG.warn("{}", cause.getMessage());
         }
     }
 
@@ -226,9 +239,19 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
         book.listedAre(lines);
     }
 
-    /** Returns the host at which the other servers find this one, once one of them has reported it. */
-    public Optional<String> ownHost() {
-        return book.ownHost();
+    /** See {@link io.paddock.raft.PeerLocator}. */
+    public Optional<String> raftAddressOf(int server) {
+        return book.raftAddressOf(server);
+    }
+
+    /** See {@link AddressTable#located}. */
+    public RaftMember located(RaftMember member) {
+        return book.table().located(member, admission.startOf(member.id()));
+    }
+
+    /** See {@link AddressTable#clientPortsOf}. */
+    public ClientPorts clientPortsOf(int server) {
+        return book.table().clientPortsOf(server, admission.startOf(server));
     }
 
     /** Returns the other servers that this one knows. */
@@ -337,8 +360,8 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
 
     /** Like {@link #call}, but without a new connection, because all servers ask each other when they start. */
     public CompletionStage<Optional<List<ExchangeTicks.Tick>>> exchangeTicks(int server, ExchangeTicks exchange) {
-        PeerMessage.Question question = new PeerMessage.Question(QuestionCodec.encode(exchange));
-        return onStatusLink(server, (target, answer) -> statusLinks.ask(target, question, answer))
+        return search.requests()
+                .ask(server, new PeerMessage.Question(QuestionCodec.encode(exchange)))
                 .orTimeout(STATUS_TIMEOUT_MS, TimeUnit.MILLISECONDS)
                 .thenApply(reply -> QuestionCodec.decodeReply(exchange, reply));
     }

@@ -7,7 +7,6 @@ import io.paddock.server.request.state.DigestHistory.Sample;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -23,7 +22,6 @@ import java.util.OptionalLong;
  * @param steady its count of the ensemble's steady time
  * @param presence whether the others can rely on it; only running servers report that
  * @param askerHost the host at which it finds the server that asks
- * @param askerPort the peer port at which it fails to reach that server
  * @param answer for the admission of that server
  */
 public record PeerStatus(
@@ -36,7 +34,6 @@ public record PeerStatus(
         SteadyTime steady,
         Optional<Presence> presence,
         Optional<String> askerHost,
-        OptionalInt askerPort,
         Optional<PeerAnswer> answer) {
 
     public PeerStatus {
@@ -44,7 +41,7 @@ public record PeerStatus(
         marks = Map.copyOf(marks);
     }
 
-    /** Creates a status without the steady time and the port. */
+    /** Creates a status without the steady time. */
     public PeerStatus(
             Optional<Release> release,
             Optional<PeerReport> report,
@@ -55,18 +52,7 @@ public record PeerStatus(
             Optional<Presence> presence,
             Optional<String> askerHost,
             Optional<PeerAnswer> answer) {
-        this(
-                release,
-                report,
-                digests,
-                stats,
-                marks,
-                clockMs,
-                SteadyTime.NONE,
-                presence,
-                askerHost,
-                OptionalInt.empty(),
-                answer);
+        this(release, report, digests, stats, marks, clockMs, SteadyTime.NONE, presence, askerHost, answer);
     }
 
     /** Creates a status without the presence and the host. */
@@ -120,22 +106,6 @@ public record PeerStatus(
     /** Returns the status for a server that this one finds at {@code host}. */
     public PeerStatus forAskerAt(Optional<String> host, PeerAnswer toAsker) {
         return new PeerStatus(
-                release,
-                report,
-                digests,
-                stats,
-                marks,
-                clockMs,
-                steady,
-                presence,
-                host,
-                askerPort,
-                Optional.of(toAsker));
-    }
-
-    /** Returns the status for a server that this one fails to reach at this peer port. */
-    public PeerStatus withAskerPort(OptionalInt port) {
-        return new PeerStatus(
-                release, report, digests, stats, marks, clockMs, steady, presence, askerHost, port, answer);
+                release, report, digests, stats, marks, clockMs, steady, presence, host, Optional.of(toAsker));
     }
 }

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,7 +43,6 @@ public final class PeerStatusCodec {
     private static final Pattern PRESENCE = line("ready=(\\w+) intent=(\\w+) changing=(\\w+) committed=(-?\\d{1,18})");
 
     private static final Pattern ASKER_HOST = line("your-host (\\S{1,255})$");
-    private static final Pattern ASKER_PORT = line("your-port (\\d{1,5})$");
 
     private PeerStatusCodec() {}
 
@@ -72,7 +70,6 @@ public final class PeerStatusCodec {
                         "ready=" + presence.isReady() + " intent=" + WireNames.of(presence.intent()) + " changing="
                                 + presence.changesMembers() + " committed=" + presence.committedIndex()));
         status.askerHost().ifPresent(host -> lines.add("your-host " + host));
-        status.askerPort().ifPresent(port -> lines.add("your-port " + port));
         status.answer().ifPresent(answer -> answer.encode().lines().forEach(line -> lines.add(ANSWER + line)));
         return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
     }
@@ -121,9 +118,6 @@ public final class PeerStatusCodec {
                 all(PRESENCE, rest).flatMap(line -> presence(line).stream()).findFirst();
         Optional<String> askerHost =
                 all(ASKER_HOST, rest).map(line -> line.group(1)).findFirst();
-        OptionalInt askerPort = all(ASKER_PORT, rest)
-                .mapToInt(line -> Integer.parseInt(line.group(1)))
-                .findFirst();
         Optional<PeerAnswer> answer = answerLines.isEmpty()
                 ? Optional.empty()
                 : Optional.of(PeerAnswer.decode(String.join("\n", answerLines)));
@@ -137,7 +131,6 @@ public final class PeerStatusCodec {
                 steady,
                 presence,
                 askerHost,
-                askerPort,
                 answer);
     }
 

@@ -8,6 +8,7 @@ import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.config.EnsembleText;
 import io.paddock.server.config.MemberFile;
 import io.paddock.server.config.MemberLinesEditor;
+import io.paddock.server.ensemble.address.ClientPorts;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.PrivateFiles;
 import io.paddock.textfile.TextFile;
@@ -33,7 +34,7 @@ public final class DynamicFile {
     private final EnsembleSettings settings;
     private final MemberFile file;
     private final ConfigNode config;
-    private final ListedServers listed;
+    private final MemberAddresses addresses;
     private long version = -1;
     private boolean hasWarned;
 
@@ -41,17 +42,17 @@ public final class DynamicFile {
     private List<EnsembleMember> written;
 
     /** Creates the writer without touching the file. */
-    public DynamicFile(EnsembleSettings settings, ConfigNode config, ListedServers listed) {
+    public DynamicFile(EnsembleSettings settings, ConfigNode config, MemberAddresses addresses) {
         this.settings = settings;
         this.file = settings.memberFile();
         this.config = config;
         this.written = settings.members();
-        this.listed = listed;
+        this.addresses = addresses;
     }
 
     /** Writes the file if the members have changed. Only while this server is ready, so that they are current. */
     public synchronized void update() {
-        if (settings.isStandalone() || listed.areBinding() || file.equals(MemberFile.NONE)) {
+        if (settings.isStandalone() || addresses.listed().areBinding() || file.equals(MemberFile.NONE)) {
             return;
         }
         EnsembleText stored = config.read().ensemble();
@@ -79,7 +80,6 @@ public final class DynamicFile {
         List<EnsembleMember> before = file.membersIn(file.read());
         List<EnsembleMember> lines = lines(stored, before);
         if (!lines.equals(before)) {
-            listed.retain(RaftMembers.byId(RaftMembers.raft(lines)).keySet());
             DurableFiles.replace(file.path(), new EnsembleText(lines, 0).lines().getBytes(StandardCharsets.UTF_8));
             logWritten(lines);
         }
@@ -96,7 +96,6 @@ public final class DynamicFile {
         if (!lines.equals(before)) {
             PrivateFiles.replace(
                     target, MemberLinesEditor.edit(file, content, lines), fresh -> copyAccess(target, fresh));
-            listed.retain(RaftMembers.byId(RaftMembers.raft(lines)).keySet());
             logWritten(lines);
         }
         written = lines;
@@ -139,9 +138,8 @@ public final class DynamicFile {
 
     /** The own line determines where this server listens, and the znode may not have moved addresses yet. */
     private EnsembleMember line(EnsembleMember member, List<EnsembleMember> before) {
-        RaftMember current = listed.current(RaftMembers.raft(member));
-        EnsembleMember published = RaftMembers.written(current)
-                .withSecureClientAddress(listed.secureClientAddress(member.id(), member.secureClientAddress()));
+        RaftMember current = addresses.peers().located(RaftMembers.raft(member));
+        EnsembleMember published = ClientPorts.of(member).applyTo(RaftMembers.written(current));
         return before.stream()
                 .filter(line -> line.id() == member.id())
                 .filter(line -> line.id() == settings.serverId() || isCurrentInZooCfg(line, published))

@@ -5,7 +5,6 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleText;
-import io.paddock.server.config.HostPort;
 import io.paddock.server.request.write.ServerRequester;
 import io.paddock.server.request.write.WriteBatcher;
 import io.paddock.session.Owner;
@@ -14,12 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +31,7 @@ public final class EnsembleMirror {
     private static final long WAIT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ConfigNode config;
-    private final ListedServers listed;
+    private final MemberAddresses addresses;
     private final AbsentObservers absent;
     private final WriteBatcher batcher;
     private final Owner self;
@@ -45,14 +41,14 @@ public final class EnsembleMirror {
     private final AtomicBoolean isExpected = new AtomicBoolean();
 
     /**
-     * @param listed the current addresses of the members
+     * @param addresses the current addresses of the members
      *
      * @param self this server, as the requester of its own writes
      */
     public EnsembleMirror(
-            ConfigNode config, ListedServers listed, AbsentObservers absent, WriteBatcher batcher, Owner self) {
+            ConfigNode config, MemberAddresses addresses, AbsentObservers absent, WriteBatcher batcher, Owner self) {
         this.absent = absent;
-        this.listed = listed;
+        this.addresses = addresses;
         this.config = config;
         this.batcher = batcher;
         this.self = self;
@@ -74,13 +70,15 @@ public final class EnsembleMirror {
         if (settled.isEmpty() || changes.isBusy()) {
             return false;
         }
-        List<RaftMember> members = listed.current(settled.get());
         EnsembleText stored = config.read().ensemble();
-        List<EnsembleMember> wanted = new ArrayList<>(written(members, stored));
+        List<RaftMember> members = addresses.current(settled.get());
+        List<EnsembleMember> wanted = new ArrayList<>();
+        members.forEach(member -> wanted.add(addresses.line(member, stored.lineOf(member.id()))));
         wanted.addAll(absent.in(stored, members));
         wanted.sort(Comparator.comparingInt(EnsembleMember::id));
         if (wanted.equals(stored.members())) {
             differing = Optional.empty();
+            isExpected.set(false);
         } else if (differsForLong(members, stored.members().isEmpty())) {
             String lines = new EnsembleText(wanted, 0).lines();
             LOG.info("writing the members to /zookeeper/config: {}", lines.replace('\n', ' '));
@@ -102,20 +100,5 @@ public final class EnsembleMirror {
             differingNanos = now;
         }
         return isDue;
-    }
-
-    /** Keeps what clients know about unchanged servers, because Raft does not store all of it. */
-    private List<EnsembleMember> written(List<RaftMember> members, EnsembleText stored) {
-        Map<Integer, EnsembleMember> lines =
-                stored.members().stream().collect(Collectors.toMap(EnsembleMember::id, Function.identity()));
-        return members.stream()
-                .map(member -> {
-                    EnsembleMember line = lines.get(member.id());
-                    RaftMember known = line == null ? member : listed.current(RaftMembers.raft(line));
-                    return RaftMembers.written(RaftMembers.isSame(known, member) ? known : member)
-                            .withSecureClientAddress(listed.secureClientAddress(
-                                    member.id(), line == null ? HostPort.NONE : line.secureClientAddress()));
-                })
-                .toList();
     }
 }

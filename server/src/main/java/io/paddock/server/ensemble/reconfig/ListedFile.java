@@ -89,10 +89,12 @@ public final class ListedFile {
     private static boolean confirms(RaftMember member, EnsembleMember line) {
         RaftMember listed = RaftMembers.raft(line);
         return member.isAtSameAddressesAs(listed)
-                && (listed.clientAddress().isEmpty() || listed.clientAddress().equals(member.clientAddress()));
+                && (line.clientAddress().isNone()
+                        || line.clientAddress()
+                                .equals(RaftMembers.written(member).clientAddress()));
     }
 
-    private void take(List<EnsembleMember> read) throws IOException {
+    private void take(List<EnsembleMember> read) {
         int votersMin = settings.standaloneEnabled() ? 2 : 1;
         if (RaftMember.voters(RaftMembers.raft(read)).size() < votersMin) {
             warn("a running ensemble needs two voters, or one with standaloneEnabled=false");
@@ -105,7 +107,7 @@ public final class ListedFile {
             LOG.info("{} has new addresses, which this server uses after its next start", file.path());
         }
         if (!lines.equals(servers.listed())) {
-            servers.add(lines);
+            servers.replace(lines);
             listener.accept(RaftMembers.raft(lines));
             LOG.info("{} has changed: it lists servers {}", file.path(), RaftMember.roster(RaftMembers.raft(lines)));
         }

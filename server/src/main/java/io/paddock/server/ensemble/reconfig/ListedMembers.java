@@ -36,7 +36,7 @@ public final class ListedMembers {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final int self;
-    private final ListedServers servers;
+    private final MemberAddresses addresses;
     private final boolean mayChange;
     private final ConfigNode config;
     private final EnsembleMirror mirror;
@@ -50,19 +50,19 @@ public final class ListedMembers {
     /**
      * @param self this server's id
      *
-     * @param servers the servers in its configuration file, which count unless clients may change the ensemble
+     * @param addresses has the servers in its configuration file, which count unless clients may change the ensemble
      */
     public ListedMembers(
             int self,
-            ListedServers servers,
+            MemberAddresses addresses,
             ConfigNode config,
             EnsembleMirror mirror,
             PeerChannel peers,
             ExecutorService worker) {
         this.mirror = mirror;
         this.self = self;
-        this.servers = servers;
-        this.mayChange = servers.areBinding();
+        this.addresses = addresses;
+        this.mayChange = addresses.listed().areBinding();
         this.config = config;
         this.peers = peers;
         this.worker = worker;
@@ -71,14 +71,14 @@ public final class ListedMembers {
     /** Returns whether the members match the list or need not, and otherwise tries to change them from time to time. */
     public boolean run(RaftNode raft, ReconfigCoordinator changes) {
         Optional<List<RaftMember>> members = raft.settledMembers();
-        List<EnsembleMember> listed = servers.listed();
+        List<EnsembleMember> listed = addresses.listed().listed();
         if (!mayChange
                 || members.map(RaftMember::roster).equals(Optional.of(RaftMember.roster(RaftMembers.raft(listed))))) {
             return true;
         }
         if (members.isPresent() && System.nanoTime() - lookedNanos >= PAUSE_NANOS) {
             lookedNanos = System.nanoTime();
-            changing.runIn(worker, () -> bring(servers.current(members.get()), listed, changes));
+            changing.runIn(worker, () -> bring(addresses.current(members.get()), listed, changes));
         }
         return false;
     }

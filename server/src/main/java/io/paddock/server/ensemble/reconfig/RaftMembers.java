@@ -4,6 +4,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.HostPort;
 import io.paddock.server.config.Role;
+import io.paddock.server.ensemble.address.ClientPorts;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -37,15 +38,16 @@ public final class RaftMembers {
         return members.stream().map(RaftMembers::raft).toList();
     }
 
-    /** Returns the server for the configuration, without the secure client address, which Raft does not store. */
+    /** Returns the server for the configuration. */
     static EnsembleMember written(RaftMember member) {
+        ClientPorts clientPorts = ClientPorts.decode(member.clientAddress());
         return new EnsembleMember(
                 member.id(),
                 new HostPort(member.host(), member.raftPort()),
                 new HostPort(member.host(), member.peerPort()),
                 member.observer() ? Role.OBSERVER : Role.PARTICIPANT,
-                member.clientAddress().isEmpty() ? HostPort.NONE : HostPort.parse(member.clientAddress()),
-                HostPort.NONE,
+                clientPorts.plain(),
+                clientPorts.secure(),
                 member.vote());
     }
 

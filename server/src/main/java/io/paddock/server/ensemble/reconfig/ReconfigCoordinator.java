@@ -9,6 +9,7 @@ import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.config.EnsembleMember;
 import io.paddock.server.config.EnsembleText;
+import io.paddock.server.ensemble.address.ServerAddress;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.protocol.ChangeAnswer;
 import io.paddock.server.ensemble.protocol.ChangeRequest;
@@ -48,7 +49,7 @@ public final class ReconfigCoordinator {
     private final RaftNode raft;
     private final PeerChannel peers;
     private final ConfigNode config;
-    private final ListedServers listed;
+    private final MemberAddresses addresses;
     private final AbsentObservers absent;
     private final AtomicBoolean isBusy = new AtomicBoolean();
 
@@ -56,7 +57,7 @@ public final class ReconfigCoordinator {
      * @param self this server's id
      *
      * @param silenceMs a voter that was silent for longer does not count
-     * @param listed the current addresses of the members
+     * @param addresses the current addresses of the members
      */
     public ReconfigCoordinator(
             int self,
@@ -64,10 +65,10 @@ public final class ReconfigCoordinator {
             RaftNode raft,
             PeerChannel peers,
             ConfigNode config,
-            ListedServers listed,
+            MemberAddresses addresses,
             AbsentObservers absent) {
         this.absent = absent;
-        this.listed = listed;
+        this.addresses = addresses;
         this.self = self;
         this.silenceMs = silenceMs;
         this.raft = raft;
@@ -104,13 +105,21 @@ public final class ReconfigCoordinator {
         }
     }
 
-    private ChangeAnswer begin(ChangeRequest request) throws InterruptedException {
+    /**
+     * Writes new addresses of members to the log. It does not count as {@link #isBusy busy}: a client's change waits for it,
+     * because that client has no reason to expect a conflict.
+     */
+    synchronized MembersOutcome move(List<RaftMember> logged, List<RaftMember> wanted) throws InterruptedException {
+        return await(raft.setMembers(logged, wanted), MembersOutcome.NOT_LEADER);
+    }
+
+    private synchronized ChangeAnswer begin(ChangeRequest request) throws InterruptedException {
         EnsembleText stored = config.read().ensemble();
         if (stored.version() != request.version()) {
             // This server may be behind the one that sent the request.
             return stored.version() < request.version() ? ChangeAnswer.AGAIN : ChangeAnswer.OUTDATED;
         }
-        List<RaftMember> now = listed.current(raft.members());
+        List<RaftMember> now = addresses.current(raft.members());
         List<RaftMember> before = RaftMembers.raft(stored.members());
         List<RaftMember> wanted = RaftMembers.raft(sorted(request.wanted()));
         if (absent.areAllowed()) {
@@ -133,7 +142,7 @@ public final class ReconfigCoordinator {
         }
         ChangeAnswer answer = go(MembersPath.of(now, wanted, self, gone), wanted);
         if (answer == ChangeAnswer.NO_QUORUM || answer == ChangeAnswer.WRONG) {
-            ChangeAnswer back = go(MembersPath.of(listed.current(raft.members()), before, self, gone), before);
+            ChangeAnswer back = go(MembersPath.of(addresses.current(raft.members()), before, self, gone), before);
             LOG.info("the membership change failed; result of rolling it back: {}", back);
         }
         return answer;
@@ -265,20 +274,13 @@ public final class ReconfigCoordinator {
         return outcome;
     }
 
-    /** Raft does not change the address of a member. */
+    /** Only {@link #move} changes the addresses of a member. */
     private static List<RaftMember> asRemembered(List<RaftMember> members, List<RaftMember> remembered) {
         Map<Integer, RaftMember> known = RaftMembers.byId(remembered);
         return members.stream()
                 .map(member -> {
                     RaftMember old = known.getOrDefault(member.id(), member);
-                    return new RaftMember(
-                            member.id(),
-                            old.host(),
-                            old.raftPort(),
-                            old.peerPort(),
-                            member.observer(),
-                            member.clientAddress(),
-                            member.vote());
+                    return ServerAddress.of(old).applyTo(member).withClientAddress(old.clientAddress());
                 })
                 .toList();
     }

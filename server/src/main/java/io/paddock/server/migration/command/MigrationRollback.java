@@ -7,7 +7,6 @@ import io.paddock.raft.DurableFiles;
 import io.paddock.raft.FatalHandler;
 import io.paddock.raft.LogContent;
 import io.paddock.raft.LogEnd;
-import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
 import io.paddock.raft.RaftSettings;
@@ -213,8 +212,7 @@ final class MigrationRollback {
     }
 
     private RaftSettings raft(DataDirectory files) throws IOException {
-        return MembershipFactory.raft(
-                config, RecordFile.serverAt(data.root()), files.log(), new KeyFiles(), MovedAddresses.NONE);
+        return MembershipFactory.raft(config, RecordFile.serverAt(data.root()), files.log(), new KeyFiles());
     }
 
     private ServerRecord identity(RaftSettings raft) throws IOException {

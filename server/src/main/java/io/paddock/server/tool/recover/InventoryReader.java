@@ -1,6 +1,5 @@
 package io.paddock.server.tool.recover;
 
-import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerTls;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftSettings;
@@ -55,7 +54,7 @@ final class InventoryReader implements AutoCloseable {
 
     InventoryReader(ServerConfig config) throws IOException {
         data = DataDirectory.of(config);
-        raft = MembershipFactory.raft(config, RecordFile.serverAt(data.root()), data.log(), keys, MovedAddresses.NONE);
+        raft = MembershipFactory.raft(config, RecordFile.serverAt(data.root()), data.log(), keys);
         loops = EventLoops.start(1);
         client = new StatusClient(MembershipFactory.peers(config, raft), loops);
     }

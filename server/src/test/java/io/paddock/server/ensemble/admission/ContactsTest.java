@@ -46,7 +46,7 @@ final class ContactsTest {
 
     private record RecordingNetwork(List<Integer> probed) implements PeerNetwork {
         @Override
-        public void locate(List<RaftMember> members, List<RaftMember> further) {}
+        public void locate(LogMembership members, List<RaftMember> further) {}
 
         @Override
         public CompletionStage<PeerAnswer> probe(int peer) {

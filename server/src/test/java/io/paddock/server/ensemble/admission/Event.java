@@ -2,6 +2,7 @@ package io.paddock.server.ensemble.admission;
 
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftMember;
+import io.paddock.server.ensemble.address.ServerAddress;
 import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
 import io.paddock.server.ensemble.admission.ModelServer.Status;
 import io.paddock.server.ensemble.admission.ModelServer.Truth;
@@ -171,14 +172,24 @@ interface Event {
     }
 
     static Event reconfig(String roster) {
-        List<RaftMember> members = Scenario.lines(roster);
-        return (world, server) -> world.raft().canChange(server, members)
-                ? List.of(new Move(
-                        "changes the membership to",
-                        server.id,
-                        roster,
-                        next -> next.raft().change(server.id, members)))
-                : List.of();
+        List<RaftMember> lines = Scenario.lines(roster);
+        return (world, server) -> {
+            List<RaftMember> members = lines.stream()
+                    .map(line -> server.membership().servers().stream()
+                            .filter(member -> member.id() == line.id())
+                            .map(ServerAddress::of)
+                            .findFirst()
+                            .orElse(world.server(line.id()).address())
+                            .applyTo(line))
+                    .toList();
+            return world.raft().canChange(server, members)
+                    ? List.of(new Move(
+                            "changes the membership to",
+                            server.id,
+                            roster,
+                            next -> next.raft().change(server.id, members)))
+                    : List.of();
+        };
     }
 
     /** An election although a leader runs, which does not learn of it. */

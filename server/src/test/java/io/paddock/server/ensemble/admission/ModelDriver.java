@@ -79,6 +79,7 @@ record ModelDriver(ModelWorld world, int id, Runnable crashPoint) {
             next.status = Status.UP;
             next.state = AdmissionState.atStart(next.stored, next.nowMs());
             next.readDisk();
+            next.addresses = world.addresses().atStart(next);
         });
         stepAlone();
     }
@@ -148,7 +149,7 @@ record ModelDriver(ModelWorld world, int id, Runnable crashPoint) {
             if (peer == id || replies.containsKey(peer)) {
                 continue;
             }
-            if (world.server(peer).isReachable() && !cutOff.contains(peer)) {
+            if (world.addresses().find(id, peer, world.server(peer).isReachable() && !cutOff.contains(peer))) {
                 replies.put(peer, world.server(peer).replyTo(self(), world.shared.interner));
             } else {
                 unreachable.add(peer);
@@ -165,6 +166,7 @@ record ModelDriver(ModelWorld world, int id, Runnable crashPoint) {
                     && (peer.leads || Contacts.needsVote(peer.report(), id, own))
                     && self().isReachable()
                     && !cutOff.contains(peer.id)
+                    && ModelAddresses.leadsTo(peer, self())
                     && peer.report().membership().includes(id)
                     && !own.membership().includes(peer.id);
             if (invites
@@ -204,6 +206,8 @@ record ModelDriver(ModelWorld world, int id, Runnable crashPoint) {
             world.oracle().stepped(question, step);
             crashPoint.run();
         }
+        world.addresses()
+                .locate(id, step.membership(), self().report().membership().servers());
         if (step.action() == Action.RESTART) {
             start();
         } else if (step.action() == Action.FENCE) {

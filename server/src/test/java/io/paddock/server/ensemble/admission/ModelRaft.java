@@ -16,7 +16,7 @@ record ModelRaft(ModelWorld world) {
     private AdmissionState guard(ModelServer server) {
         AdmissionState state = server.state;
         return switch (world.shared.sabotage) {
-            case NONE, KEEP_TERM, COUNT_UNFLUSHED -> state;
+            case NONE, KEEP_TERM, COUNT_UNFLUSHED, NEVER_ANNOUNCE, FOLLOW_LINES -> state;
             case VOTE_BELOW_FLOOR -> state.with(state.record().edited(draft -> draft.floor = LogPosition.START));
             case NEVER_VOTE_AS_LEARNER ->
                 state.phase() == Phase.LEARNING
@@ -37,6 +37,7 @@ record ModelRaft(ModelWorld world) {
                 && to.isReachable()
                 && to.runsRaft
                 && from.membership().includes(to.id)
+                && ModelAddresses.leadsTo(from, to)
                 && !ClusterId.differ(from.clusterId(), to.clusterId());
     }
 

@@ -4,6 +4,8 @@ import io.paddock.raft.LogContent;
 import io.paddock.raft.LogMembership;
 import io.paddock.raft.LogPosition;
 import io.paddock.raft.RaftView;
+import io.paddock.server.ensemble.address.AddressTable;
+import io.paddock.server.ensemble.address.ServerAddress;
 import io.paddock.server.ensemble.admission.ServerRecord.Condition;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,9 @@ final class ModelServer {
     /** Counts the faults of its disk, so that its new entries and cluster IDs differ from lost ones. */
     int losses;
 
+    /** Counts its moves, each to a new host. */
+    int moves;
+
     ServerRecord stored = ServerRecord.EMPTY;
     boolean hasRaftFiles;
     boolean isLogCorrupt;
@@ -38,6 +43,7 @@ final class ModelServer {
     Status status = Status.DOWN;
     AdmissionState state = STOPPED;
     LocalFacts.Disk diskAtStart = LocalFacts.Disk.EMPTY;
+    Optional<AddressTable> addresses = Optional.empty();
     boolean runsRaft;
     boolean leads;
 
@@ -97,6 +103,8 @@ final class ModelServer {
         next.takeDiskOf(this);
         next.starts = starts;
         next.losses = losses;
+        next.moves = moves;
+        next.addresses = addresses;
         next.status = status;
         next.state = state;
         next.diskAtStart = diskAtStart;
@@ -156,6 +164,7 @@ final class ModelServer {
         status = Status.DOWN;
         state = STOPPED;
         diskAtStart = LocalFacts.Disk.EMPTY;
+        addresses = Optional.empty();
         runsRaft = false;
         stale = Map.of();
     }
@@ -177,6 +186,18 @@ final class ModelServer {
         LogContent content = isLogCorrupt || !logMembership().isEmpty() ? LogContent.ENTRIES : LogContent.VOTE;
         diskAtStart =
                 new LocalFacts.Disk(hasRaftFiles ? content : LogContent.NONE, term, store.last(), store.clusterId());
+    }
+
+    ServerAddress address() {
+        return address(id, moves);
+    }
+
+    static ServerAddress address(int id, int moves) {
+        return new ServerAddress("zk" + id + "'".repeat(moves), 2888, 3888);
+    }
+
+    long generation() {
+        return moves + 1L;
     }
 
     long nowMs() {
@@ -262,6 +283,8 @@ final class ModelServer {
         identity = List.of(
                 starts,
                 losses,
+                moves,
+                addresses,
                 status,
                 term,
                 hasVoted,
@@ -318,6 +341,7 @@ final class ModelServer {
                         ? " floor=" + stored.floor().term() + ":"
                                 + stored.floor().index()
                         : "")
-                + (stored.rollback().isPresent() ? " rollback" : "");
+                + (stored.rollback().isPresent() ? " rollback" : "")
+                + addresses.map(table -> " at " + address() + " " + table).orElse("");
     }
 }

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.admission;
 
+import io.paddock.server.ensemble.address.ServerAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -35,7 +36,9 @@ final class ModelWorld {
         KEEP_TERM,
         COUNT_UNFLUSHED,
         SKIP_CONFIRMATION,
-        NEVER_VOTE_AS_LEARNER
+        NEVER_VOTE_AS_LEARNER,
+        NEVER_ANNOUNCE,
+        FOLLOW_LINES
     }
 
     /** Belongs to all states of one search. */
@@ -43,6 +46,9 @@ final class ModelWorld {
         final Interner interner = new Interner();
         final Map<ModelDriver.Question, Step> steps = new HashMap<>();
         Sabotage sabotage = Sabotage.NONE;
+        boolean drawsMoves;
+        /** The addresses of the ensemble of which this one is a copy. */
+        Set<ServerAddress> original = Set.of();
     }
 
     ModelWorld(Shared shared, List<ModelServer> servers) {
@@ -90,6 +96,10 @@ final class ModelWorld {
 
     ModelDriver driver(int id) {
         return new ModelDriver(this, id, () -> {});
+    }
+
+    ModelAddresses addresses() {
+        return new ModelAddresses(this);
     }
 
     Oracle oracle() {

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.admission;
 
+import io.paddock.raft.RaftMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -31,6 +32,16 @@ record Move(String verb, int server, Object detail, Consumer<ModelWorld> effect)
                     moves.add(new Move(
                             "replicates to", id, to.id, next -> next.raft().replicate(id, to.id)));
                 }
+            }
+            List<RaftMember> located = server.leads && server.addresses.isPresent()
+                    ? world.addresses().wanted(server)
+                    : List.of();
+            if (!located.isEmpty() && raft.canChange(server, located)) {
+                moves.add(new Move(
+                        "records the addresses",
+                        id,
+                        located,
+                        next -> next.raft().change(id, located)));
             }
             if (server.leads && !raft.hasQuorum(server)) {
                 timeouts.add(new Move("steps down", id, next -> next.raft().loseLeader(id)));

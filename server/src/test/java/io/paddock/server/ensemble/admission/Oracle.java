@@ -280,7 +280,7 @@ record Oracle(ModelWorld world) {
 
     /** Checks the state in which a run without further faults comes to rest. */
     void settled() {
-        if (world.limit != Limit.NONE) {
+        if (world.limit != Limit.NONE || !world.addresses().areConnected(world.where(ModelServer::isUp))) {
             return;
         }
         if (world.acknowledged.isEmpty()) {
@@ -305,6 +305,7 @@ record Oracle(ModelWorld world) {
             return;
         }
         LogMembership members = acknowledged(clusterId).membership();
+        world.addresses().checkLogged(members);
         for (ModelServer server : world.servers()) {
             boolean isExcused = ClusterId.differ(server.clusterId(), clusterId)
                     || (server.state.phase() == Phase.FENCED && isAheadOfRollback(server));

@@ -8,12 +8,15 @@ import io.paddock.server.ensemble.admission.ModelWorld.Sabotage;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** One run of the model under the {@link Oracle}, as a test or as the beginning of a {@link Search}. For one thread. */
 final class Scenario {
     private static final int SERVERS = 5;
+    private static final int STEPS_MAX = 12;
 
     private ModelWorld world;
 
@@ -32,6 +35,50 @@ final class Scenario {
     static Scenario serving(String roster, Option... options) {
         return new Scenario(roster, options)
                 .start(lines(roster).stream().mapToInt(RaftMember::id).toArray());
+    }
+
+    /** Returns a serving ensemble whose servers find each other by addresses. */
+    static Scenario moving(String roster, Option... options) {
+        Scenario scenario = new Scenario(roster, options);
+        scenario.world.shared.drawsMoves = true;
+        return scenario.start(lines(roster).stream().mapToInt(RaftMember::id).toArray());
+    }
+
+    /** Continues with stopped copies of all servers on other hosts. */
+    Scenario copiedElsewhere() {
+        world.shared.original =
+                world.servers().stream().map(ModelServer::address).collect(Collectors.toSet());
+        return then(Moves.moveAll(), 1);
+    }
+
+    /** Lets random events happen between random steps of the protocol. The servers come to rest now and then, and in the end. */
+    Scenario walk(Random random, List<Event> events, int count) {
+        for (int done = 1; done <= count; done++) {
+            Event event = events.get(random.nextInt(events.size()));
+            makeOneOf(
+                    world.servers().stream()
+                            .filter(server -> server.status != Status.OFF)
+                            .flatMap(server -> event.moves(world, server).stream())
+                            .toList(),
+                    random);
+            world.where(server -> server.status == Status.DOWN && random.nextInt(4) > 0)
+                    .forEach(id -> world.driver(id).start());
+            for (int steps = random.nextInt(STEPS_MAX); steps > 0; steps--) {
+                makeOneOf(Move.ofProtocol(world), random);
+            }
+            if (random.nextBoolean()) {
+                settle();
+            }
+        }
+        return start(world.where(server -> server.status == Status.DOWN).stream()
+                .mapToInt(Integer::intValue)
+                .toArray());
+    }
+
+    private void makeOneOf(List<Move> moves, Random random) {
+        if (!moves.isEmpty()) {
+            world = moves.get(random.nextInt(moves.size())).after(world);
+        }
     }
 
     /** Reads lines such as {@code 1 2 3:observer}, {@code 1@GROUP*WEIGHT} or {@code 1:standalone}. */

@@ -8,7 +8,6 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.quorum.Voters;
 import io.paddock.raft.HostAddresses;
-import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.PeerTls;
 import io.paddock.raft.Wait;
@@ -134,16 +133,14 @@ class PeerTransportTest {
                 "test",
                 "127.0.0.1",
                 port,
-                Map.of(),
+                TestPeer.lines(1, Map.of(1, new PeerAddress("127.0.0.1", port))),
                 Voters.of(Set.of(1)),
-                false,
                 "",
                 PeerSettings.FRAME_BYTES_MAX,
                 10_000,
                 500,
                 Optional.of(tls),
                 PeerAuthentication.NONE,
-                MovedAddresses.NONE,
                 new HostAddresses());
     }
 

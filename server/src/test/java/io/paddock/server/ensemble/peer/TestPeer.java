@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.quorum.Voters;
 import io.paddock.raft.HostAddresses;
-import io.paddock.raft.MovedAddresses;
 import io.paddock.raft.PeerAuthentication;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.SnapshotFiles;
+import io.paddock.server.ensemble.address.AddressTable;
+import io.paddock.server.ensemble.address.ClientPorts;
+import io.paddock.server.ensemble.address.ServerAddress;
 import io.paddock.server.ensemble.admission.Admission;
 import io.paddock.server.ensemble.admission.AdmissionSettings;
 import io.paddock.server.ensemble.admission.LocalFacts;
@@ -108,24 +110,28 @@ final class TestPeer implements PeerHandler, Admission.Host, AutoCloseable {
 
     static PeerSettings settings(
             int id, String cluster, Map<Integer, PeerAddress> all, Set<Integer> voters, PeerAuthentication proof) {
-        Map<Integer, PeerAddress> others = new HashMap<>(all);
-        others.remove(id);
         return new PeerSettings(
                 id,
                 cluster,
                 "127.0.0.1",
                 all.get(id).port(),
-                others,
+                lines(id, all),
                 Voters.of(voters),
-                false,
                 "",
                 PeerSettings.FRAME_BYTES_MAX,
                 10_000,
                 500,
                 Optional.empty(),
                 proof,
-                MovedAddresses.NONE,
                 new HostAddresses());
+    }
+
+    static AddressTable lines(int self, Map<Integer, PeerAddress> all) {
+        List<RaftMember> lines = new ArrayList<>();
+        all.forEach((id, address) -> lines.add(new RaftMember(id, address.host(), 1, address.port(), false, "")));
+        ServerAddress own =
+                new ServerAddress(all.get(self).host(), 1, all.get(self).port());
+        return AddressTable.of(new AddressTable.OwnLine(self, own, ClientPorts.NONE, true), lines);
     }
 
     static TestPeer start(int id, Map<Integer, PeerAddress> all, Path directory) throws IOException {

@@ -36,7 +36,7 @@ final class ListedFileTest {
         for (String text : List.of(TWO, CUT_PORT, THREE)) {
             write(text, THREE);
 
-            assertThat(servers.current(members(THREE))).isEqualTo(members(THREE));
+            assertThat(file.membersIn(THREE)).containsAll(servers.listed());
         }
     }
 
@@ -68,7 +68,7 @@ final class ListedFileTest {
                 .config()
                 .ensemble();
         file = settings.memberFile();
-        servers = ListedServers.open(directory, settings.members(), false);
+        servers = new ListedServers(settings.members(), false);
         follower = new ListedFile(settings, servers, listed -> {});
     }
 

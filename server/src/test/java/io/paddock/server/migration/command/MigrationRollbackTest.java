@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.quorum.Voters;
 import io.paddock.raft.FatalHandler;
-import io.paddock.raft.MovedAddresses;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.MembershipFactory;
@@ -97,11 +96,7 @@ class MigrationRollbackTest {
     void aVoteRaisesTheEpochAboveThatOfTheElectedLeader() throws Exception {
         ServerConfig config = decided();
         Path log = MembershipFactory.raft(
-                        config,
-                        OptionalInt.empty(),
-                        DataDirectory.of(config).log(),
-                        new KeyFiles(),
-                        MovedAddresses.NONE)
+                        config, OptionalInt.empty(), DataDirectory.of(config).log(), new KeyFiles())
                 .logDirectory();
         Files.writeString(Files.createDirectories(log).resolve("raft-meta"), "term=2\nvotedFor=2\n");
 

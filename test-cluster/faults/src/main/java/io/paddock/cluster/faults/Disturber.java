@@ -85,6 +85,7 @@ final class Disturber {
             case FOREIGN_DATA -> new CarelessOperator(servers, fault).useForeignData();
             case UNREAD_DAMAGE -> new CarelessOperator(servers, fault).ignoreDamage();
             case LONGER_LIST -> new CarelessOperator(servers, fault).startWithLongerList();
+            case MOVE -> new Relocation(servers, fault).run();
             case SLOW_LINK -> limitBandwidth(fault);
             case INCIDENT, DISASTER -> new Incident(servers, fault).run();
         }

@@ -21,6 +21,9 @@ record Fault(FaultKind kind, int afterMs, int lastingMs, int choice) {
 
     /** Returns the name in the progress line. */
     String title() {
+        if (kind == FaultKind.MOVE) {
+            return kind.title() + " (" + Relocation.Plan.of(this).title() + ")";
+        }
         return kind.isIncident() ? kind.title() + " (" + IncidentPlan.of(this).title() + ")" : kind.title();
     }
 

@@ -48,7 +48,8 @@ enum FaultKind {
     INCIDENT("a minority loses data, amid membership changes, wrong files, slow links and kills", 100, 2_000),
     DISASTER("the same for all servers but one, which has every acknowledged write", 100, 2_000),
     BACKLOG_POWER_CUT("the disk of one server is slow, stalls, and then loses its power", 1_000, 4_000),
-    BACKLOG_RESTART("an orderly stop and start of one server while its disk is slow", 1_000, 4_000);
+    BACKLOG_RESTART("an orderly stop and start of one server while its disk is slow", 1_000, 4_000),
+    MOVE("one or all servers change their hosts, amid wipes and outdated files; also alone", 2_500, 4_000);
 
     private final String meaning;
     private final int shortestMs;
@@ -87,6 +88,7 @@ enum FaultKind {
                 || this == FOREIGN_DATA
                 || this == UNREAD_DAMAGE
                 || this == LONGER_LIST
+                || this == MOVE
                 || isIncident();
     }
 

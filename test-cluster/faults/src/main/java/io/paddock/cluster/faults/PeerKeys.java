@@ -15,7 +15,9 @@ final class PeerKeys {
     /** Creates one key for all servers with the JDK's {@code keytool}, and returns the lines for zoo.cfg. */
     static List<String> create(Path folder, List<Endpoint> servers) throws IOException, InterruptedException {
         Path store = folder.resolve("peers.p12");
-        String hosts = servers.stream().map(server -> "dns:" + server.host()).collect(Collectors.joining(","));
+        String hosts = servers.stream()
+                .map(server -> "dns:" + server.host() + ",dns:" + Endpoint.otherHostOf(server.id()))
+                .collect(Collectors.joining(","));
         Path log = folder.resolve("keytool.log");
         int status = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "keytool")

@@ -48,6 +48,9 @@ public final class Servers implements AutoCloseable {
     /** The line by which an operator accepts that servers have lost their data. */
     static final String ALLOW_WIPED = "paddock.allowWipedServer=true";
 
+    /** The start of the line that names a separate file for the {@code server.N} lines. */
+    static final String DYNAMIC_FILE = "dynamicConfigFile=";
+
     private static final int DISTANCE_MS = 10;
     private static final Duration LIGHT_PACE = Duration.ofMillis(200);
 
@@ -226,10 +229,10 @@ public final class Servers implements AutoCloseable {
         replaceLines(server(id), Stream.concat(lines, further.stream()).toList());
     }
 
-    /** Replaces the {@code server.N} lines and {@link #ALLOW_WIPED} in a zoo.cfg. */
+    /** Replaces the {@code server.N} lines, {@link #DYNAMIC_FILE} and {@link #ALLOW_WIPED} in a zoo.cfg. */
     static void replaceLines(ServerProcess server, List<String> replacement) throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(server.config()));
-        lines.removeIf(line -> line.startsWith("server.") || line.equals(ALLOW_WIPED));
+        lines.removeIf(line -> line.startsWith("server.") || line.startsWith(DYNAMIC_FILE) || line.equals(ALLOW_WIPED));
         lines.addAll(replacement);
         Files.write(server.config(), lines);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
 import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ReleasedBuild;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
@@ -12,19 +13,22 @@ import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All servers stop, get new addresses in each zoo.cfg, and start again. */
+/** Servers stop, get new addresses, and start again. */
 final class MovedServersTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int TIMEOUT_MS = 20_000;
@@ -86,38 +90,158 @@ final class MovedServersTest {
         }
     }
 
-    /** So it is with a new server that is killed when it has the log, before it has compared the addresses. */
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aServerWithOnlyTheEarlierAddressesIsFoundByTheOthers(boolean hasLeader) throws Exception {
-        EnsembleSettings settings =
-                EnsembleSettings.of(ServerKind.PADDOCK, SERVERS).embedded().withConfig("reconfigEnabled", "true");
-        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
-            renumber(ensemble.servers());
-            start(ensemble);
-            stop(ensemble);
-            ServerProcess unaware = ensemble.server(SERVERS);
-            // Server 1 misses a term, so it gets no vote from the others.
-            ensemble.server(2).start();
-            unaware.start();
-            unaware.awaitServing(Deadline.in(TIMEOUT));
-            unaware.stop();
-            ensemble.server(2).stop();
-            move(ensemble.servers());
-            Files.delete(unaware.dataFolder().resolve("listed-servers"));
+    @ValueSource(strings = {"false", "true"})
+    void oneServerMovesAgainAndAgainWhileOnlyItsOwnLineChanges(String reconfigEnabled) throws Exception {
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, SERVERS)
+                .embedded()
+                .withConfig("reconfigEnabled", reconfigEnabled);
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
+            ServerProcess moving = ensemble.awaitLeader(TIMEOUT);
+            for (boolean isWiped : List.of(false, true)) {
+                moving.stop();
+                String address = freeAddress() + ":participant;" + moving.connectString();
+                setLine(moving, moving.id(), address);
+                if (isWiped) {
+                    moving.wipe();
+                }
 
-            ensemble.server(1).start();
-            if (hasLeader) {
-                ensemble.server(2).start();
-                ensemble.server(1).awaitServing(Deadline.in(TIMEOUT));
+                moving.start();
+
+                awaitPublished(ensemble, "server." + moving.id() + "=" + address);
             }
-            unaware.start();
-
-            unaware.awaitServing(Deadline.in(TIMEOUT));
+            assertThatTheOthersOutliveTheLeader(ensemble);
         }
     }
 
-    /** A server without data has never had the earlier lines, whose addresses it finds in the log. */
+    @Test
+    void aFileFromBeforeAReconfigChangesNothing() throws Exception {
+        EnsembleSettings settings = Administrator.admittedTo(
+                EnsembleSettings.of(ServerKind.PADDOCK, SERVERS).embedded());
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
+            List<ServerProcess> staying = List.of(ensemble.server(1), ensemble.server(2));
+            List<String> firstFiles = List.of(
+                    Files.readString(staying.getFirst().config()),
+                    Files.readString(staying.getLast().config()));
+            start(ensemble);
+            try (Administrator admin = Administrator.connect(staying.getFirst().connectString())) {
+                admin.remove(SERVERS);
+                ensemble.server(SERVERS).stop();
+                ensemble.prepareElsewhere(SERVERS).start();
+                admin.add(ensemble.line(SERVERS, "participant"));
+            }
+            for (boolean isFirstFile : List.of(false, true)) {
+                for (ServerProcess server : staying) {
+                    server.stop();
+                }
+                for (ServerProcess server : staying) {
+                    if (isFirstFile) {
+                        Files.writeString(server.config(), firstFiles.get(server.id() - 1));
+                    }
+                    server.start();
+                }
+
+                awaitPublished(ensemble, ensemble.line(SERVERS, "participant"));
+            }
+            assertThatTheOthersOutliveTheLeader(ensemble);
+        }
+    }
+
+    /** The copy has a line of its own, and one of the other servers has that line too. */
+    @Test
+    void aCopyOfADataDirectoryDoesNotDisplaceItsRunningOriginal() throws Exception {
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, SERVERS);
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings.embedded());
+                LocalEnsemble elsewhere = LocalEnsemble.prepare(settings)) {
+            ServerProcess original = ensemble.server(SERVERS);
+            ServerProcess copy = elsewhere.server(SERVERS);
+            String line = "server." + SERVERS + "=" + addressOf(ensemble, SERVERS);
+            original.stop();
+            copy.putBack(original.copyData());
+            original.start();
+            ensemble.awaitServing();
+            for (int id = 1; id < SERVERS; id++) {
+                setLine(copy, id, addressOf(ensemble, id));
+            }
+            ensemble.server(1).stop();
+            setLine(ensemble.server(1), SERVERS, addressOf(elsewhere, SERVERS));
+            ensemble.server(1).start();
+            ensemble.awaitServing();
+
+            copy.start();
+
+            Deadline.in(TIMEOUT).await("the copy exits", () -> !copy.isAlive());
+            assertThat(copy.log()).content().contains("another server with id " + SERVERS + " runs at");
+            ensemble.server(2).stop();
+            awaitPublished(ensemble, line);
+        }
+    }
+
+    /** The log of the previous release keeps the first addresses, and only its servers' own files know of the move. */
+    @Test
+    @Tag("release")
+    void serversThatHaveMovedUnderThePreviousReleaseAreUpgradedOneByOne() throws Exception {
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, SERVERS)
+                .embedded()
+                .withConfig("reconfigEnabled", "true")
+                .withConfig("paddock.finalizeUpgrades", "true");
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
+            Optional<ReleasedBuild> previous = Optional.of(ReleasedBuild.of(ReleasedBuild.PREVIOUS));
+            ensemble.servers().forEach(server -> server.install(previous));
+            renumber(ensemble.servers());
+            start(ensemble);
+            stop(ensemble);
+            List<String> addresses = move(ensemble.servers());
+            start(ensemble);
+
+            for (ServerProcess server : ensemble.servers()) {
+                server.stop();
+                server.install(Optional.empty());
+                server.start();
+                awaitPublished(ensemble, addresses.get(server.id() - 1));
+            }
+
+            for (ServerProcess server : ensemble.servers()) {
+                Path earlierLines = server.dataFolder().resolve("listed-servers");
+                Deadline.in(TIMEOUT)
+                        .await(server + " has deleted its earlier lines", () -> !Files.exists(earlierLines));
+            }
+            assertThatAReplacedServerOutlivesTheLeader(ensemble);
+            for (String address : addresses) {
+                awaitPublished(ensemble, address);
+            }
+        }
+    }
+
+    private static void awaitPublished(LocalEnsemble ensemble, String line) throws Exception {
+        ensemble.awaitServing();
+        for (ServerProcess server : ensemble.servers()) {
+            if (server.isAlive()) {
+                try (OfficialClient client = OfficialClient.connect(server.connectString(), TIMEOUT_MS)) {
+                    Deadline.in(TIMEOUT)
+                            .await(
+                                    server + " publishes " + line,
+                                    () -> config(client.zookeeper()).contains(line));
+                }
+            }
+        }
+    }
+
+    private static String addressOf(LocalEnsemble ensemble, int id) {
+        List<Integer> ports = ensemble.peerPorts(id);
+        return "127.0.0.1:" + ports.getFirst() + ":" + ports.getLast();
+    }
+
+    private static String freeAddress() throws IOException {
+        return "127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next();
+    }
+
+    private static void setLine(ServerProcess server, int id, String value) throws IOException {
+        String config = Files.readString(server.config());
+        Files.writeString(server.config(), config.replaceAll("(?m)^(server\\." + id + "=).*", "$1" + value));
+    }
+
+    /** A server without data replays the entries with the earlier addresses. */
     private static void assertThatAReplacedServerOutlivesTheLeader(LocalEnsemble ensemble) throws Exception {
         ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
         ServerProcess replaced = ensemble.server(leader.id() % SERVERS + 1);
@@ -191,7 +315,7 @@ final class MovedServersTest {
     private static List<String> move(List<ServerProcess> servers) throws Exception {
         List<String> addresses = new ArrayList<>();
         for (int i = 0; i < SERVERS; i++) {
-            addresses.add("127.0.0.1:" + FreePorts.next() + ":" + FreePorts.next());
+            addresses.add(freeAddress());
         }
         for (ServerProcess server : servers) {
             String config = Files.readString(server.config());

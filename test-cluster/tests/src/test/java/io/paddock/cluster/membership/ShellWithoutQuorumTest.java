@@ -7,8 +7,6 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.shell.EmbeddedShell;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,29 +35,6 @@ final class ShellWithoutQuorumTest {
             assertThat(shell.run(status -> status == 3, "health", "-p"))
                     .as("it does not wait for a session")
                     .doesNotContain("No connection");
-        }
-    }
-
-    @Test
-    void aServerNamesTheWrongPeerPortInItsOwnLine() throws Exception {
-        try (LocalEnsemble ensemble =
-                LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 5).embedded())) {
-            int right = ensemble.peerPorts(2).get(1);
-            int wrong = ensemble.server(3).address().getPort();
-            Path config = ensemble.server(2).config();
-            Files.writeString(config, Files.readString(config).replace(":" + right, ":" + wrong));
-            ensemble.server(1).start();
-            ensemble.server(2).start();
-            EmbeddedShell shell = new EmbeddedShell(ensemble.server(2).connectString(), "");
-
-            Deadline.in(Duration.ofMinutes(1))
-                    .await(
-                            "the server has compared the ports",
-                            () -> shell.run(status -> true, "4lw", "wait").contains("its own line"));
-
-            assertThat(shell.run(status -> status == 3, "status"))
-                    .contains(
-                            "peer port " + wrong + " of its own line server.2, but server 1 connects to port " + right);
         }
     }
 }

@@ -2,12 +2,14 @@ package io.paddock.ratis.server.impl;
 
 import io.paddock.quorum.Vote;
 import io.paddock.quorum.Voters;
+import io.paddock.ratis.proto.RaftProtos.RaftPeerRole;
 import io.paddock.ratis.protocol.RaftPeer;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.server.leader.FollowerInfo;
 import java.util.AbstractMap;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +20,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Lets {@link Voters} decide elections, commits and the check of the leadership in a membership with groups. Without
@@ -88,11 +91,24 @@ public final class GroupQuorums {
         return !hasGroups(members) && members.isSingleMode$ratis(self);
     }
 
-    /** New groups or weights alone need joint consensus too. */
+    /** Ratis compares only ids and roles. It would report success for new weights or addresses, and drop them. */
     static boolean hasNoChange(
             RaftConfigurationImpl members, Collection<RaftPeer> voters, Collection<RaftPeer> observers) {
         return members.hasNoChange$ratis(voters, observers)
-                && voters.stream().allMatch(voter -> voteOf(voter).equals(voteOf(members.getPeer(voter.getId()))));
+                && voters.stream().allMatch(voter -> isSame(voter, members.getPeer(voter.getId())))
+                && observers.stream()
+                        .allMatch(
+                                observer -> isSame(observer, members.getPeer(observer.getId(), RaftPeerRole.LISTENER)));
+    }
+
+    private static boolean isSame(RaftPeer one, RaftPeer other) {
+        return voteOf(one).equals(voteOf(other)) && addressesOf(one).equals(addressesOf(other));
+    }
+
+    private static List<String> addressesOf(RaftPeer peer) {
+        return Stream.of(peer.getAddress(), peer.getAdminAddress(), peer.getClientAddress())
+                .map(address -> Objects.requireNonNullElse(address, ""))
+                .toList();
     }
 
     /**

@@ -31,6 +31,16 @@ public record Endpoint(int id, InetAddress address, List<Integer> ports, int cli
 
     /** Returns the name by which all servers know this one. */
     public String host() {
+        return hostOf(id);
+    }
+
+    /** Returns the {@link #host} of a server. */
+    public static String hostOf(int id) {
         return "zk" + id;
+    }
+
+    /** Returns the name that a server has while it is moved. */
+    public static String otherHostOf(int id) {
+        return "moved-zk" + id;
     }
 }

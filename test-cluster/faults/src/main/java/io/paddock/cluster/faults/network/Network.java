@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -68,7 +70,7 @@ public final class Network implements AutoCloseable {
             clientLinksTo.put(to.id(), link(CLIENTS, to, to.clientPort()));
         }
         for (Endpoint server : servers) {
-            Files.write(hostsFile(server.id()), hosts(server.id()));
+            Files.write(hostsFile(server.id()), hosts(server.id(), Endpoint::hostOf));
         }
     }
 
@@ -95,13 +97,24 @@ public final class Network implements AutoCloseable {
         return InetAddress.getByName(prefix + "." + way.from() + "." + way.to());
     }
 
-    private List<String> hosts(int id) throws IOException {
+    private List<String> hosts(int id, IntFunction<String> names) throws IOException {
         List<String> lines = new ArrayList<>(List.of("127.0.0.1 localhost"));
         for (Endpoint other : servers) {
             InetAddress address = other.id() == id ? other.address() : address(new Way(id, other.id()));
-            lines.add(address.getHostAddress() + " " + other.host());
+            lines.add(address.getHostAddress() + " " + names.apply(other.id()));
         }
         return lines;
+    }
+
+    /** Gives the servers these names. At the other name of each, connections are refused. */
+    public void useHosts(Map<Integer, String> names) throws IOException {
+        for (Endpoint from : servers) {
+            List<String> lines = hosts(from.id(), names::get);
+            names.forEach((id, name) -> lines.add(prefix + ".254." + id + " "
+                    + (name.equals(Endpoint.hostOf(id)) ? Endpoint.otherHostOf(id) : Endpoint.hostOf(id))));
+            Path fresh = Files.write(folder.resolve("hosts.new"), lines);
+            Files.move(fresh, hostsFile(from.id()), StandardCopyOption.ATOMIC_MOVE);
+        }
     }
 
     private Flow flow(Way way) {

@@ -1,0 +1,112 @@
+package io.paddock.server.ensemble.admission;
+
+import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.RECONFIG;
+import static io.paddock.server.ensemble.admission.Event.crash;
+import static io.paddock.server.ensemble.admission.Event.election;
+import static io.paddock.server.ensemble.admission.Event.reconfig;
+import static io.paddock.server.ensemble.admission.Event.wipe;
+import static io.paddock.server.ensemble.admission.Event.write;
+import static io.paddock.server.ensemble.admission.Moves.anyHost;
+import static io.paddock.server.ensemble.admission.Moves.correctFile;
+import static io.paddock.server.ensemble.admission.Moves.firstFile;
+import static io.paddock.server.ensemble.admission.Moves.move;
+import static io.paddock.server.ensemble.admission.Moves.moveAll;
+import static io.paddock.server.ensemble.admission.Moves.writtenFile;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
+import io.paddock.server.ensemble.admission.ModelWorld.Sabotage;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Moves servers in the model of admission, and checks the properties in docs/internals/addresses.md. */
+final class MovesSearchTest {
+    private static final int RUNS = Integer.getInteger("paddock.moves.runs", 150);
+    private static final int EVENTS = 8;
+
+    @Test
+    void randomMovesKeepTheProperties() {
+        assertThat(IntStream.range(0, RUNS).filter(seed -> run(seed, Sabotage.NONE)))
+                .as("runs that end in service")
+                .hasSizeGreaterThan(RUNS / 2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FOLLOW_LINES", "NEVER_ANNOUNCE"})
+    void randomMovesShowAServerThatRestsOnItsFileOrItsLog(Sabotage sabotage) {
+        assertThatThrownBy(() -> IntStream.range(0, RUNS).forEach(seed -> run(seed, sabotage)))
+                .hasMessageContaining("property");
+    }
+
+    /** Returns whether the ensemble serves in the end. */
+    private static boolean run(int seed, Sabotage sabotage) {
+        Random random = new Random(31L * seed + 17);
+        random.nextLong();
+        String roster = random.nextInt(3) == 0 ? "1 2 3 4:observer" : "1 2 3";
+        boolean isReconfigurable = random.nextBoolean();
+        Scenario scenario = Scenario.moving(roster, options(isReconfigurable)).with(sabotage);
+        List<Event> events = List.of(
+                move(),
+                move(),
+                moveAll(),
+                wipe(),
+                firstFile(),
+                correctFile(),
+                anyHost(),
+                crash(),
+                election(),
+                write(),
+                isReconfigurable ? writtenFile() : move(),
+                isReconfigurable ? reconfig("1 2").or(reconfig(roster)) : firstFile());
+        try {
+            return !scenario.walk(random, events, EVENTS).servingIds().isEmpty();
+        } catch (AssertionError | RuntimeException violation) {
+            throw new AssertionError("seed " + seed + ": " + violation.getMessage(), violation);
+        }
+    }
+
+    private static Option[] options(boolean isReconfigurable) {
+        return isReconfigurable ? new Option[] {RECONFIG} : new Option[0];
+    }
+
+    @Test
+    void aFileFromBeforeAReconfigChangesNothing() {
+        Scenario start = readded();
+
+        assertThat(start.then(firstFile(), 1, 2).start(1, 2).servingIds()).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void serversThatFollowTheirFilesLoseAMemberThatWasAddedElsewhere() {
+        Scenario start = readded().with(Sabotage.FOLLOW_LINES);
+
+        assertThatThrownBy(() -> start.then(firstFile(), 1, 2).start(1, 2))
+                .hasMessageContaining("a member does not join the service");
+    }
+
+    private static Scenario readded() {
+        Scenario removed = Scenario.moving("1 2 3", RECONFIG).reconfig("1 2");
+        return removed.then(move(), 3).start(3).reconfig("1 2 3");
+    }
+
+    /** One server of the copy starts late, when the others have recorded their addresses and have restarted. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyOfTheEnsembleNeverConnectsToItsOriginal(boolean hasAnyHost) {
+        for (boolean isReconfigurable : List.of(false, true)) {
+            Scenario original = Scenario.moving("1 2 3", options(isReconfigurable));
+            if (hasAnyHost) {
+                original.then(anyHost(), 1, 2, 3).start(1, 2, 3);
+            }
+
+            Scenario copy = original.copiedElsewhere().start(1, 2).start(1, 2).then(wipe(), 3);
+
+            assertThat(copy.start(3).servingIds()).containsExactly(1, 2, 3);
+        }
+    }
+}
