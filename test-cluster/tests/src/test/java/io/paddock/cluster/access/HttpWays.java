@@ -130,7 +130,7 @@ final class HttpWays {
                 new Way(
                                 "route GET /v1/revisions/{path}, the data",
                                 Gate.HTTP_LOGIN,
-                                Who.TRUSTED_OPERATORS,
+                                Who.SUPER_USER,
                                 (caller, server) -> revisions(caller, server, GuardedServer.SECRET))
                         .showingSecret(),
                 replaying("log", "?limit=1"),
