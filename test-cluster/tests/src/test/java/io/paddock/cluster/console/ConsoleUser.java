@@ -164,8 +164,13 @@ public final class ConsoleUser implements AutoCloseable {
     }
 
     private void finish(String button, String notice) throws InterruptedException {
-        browser.run("document.querySelectorAll('dialog [name=consent]').forEach(box => { box.checked = true; })");
-        press("dialog button", button);
+        // The box for consent appears with the button.
+        browser.awaitResult("""
+                const found = [...document.querySelectorAll('dialog button')]
+                  .find(each => each.textContent.startsWith(arguments[0]) && !each.disabled);
+                document.querySelectorAll('dialog [name=consent]').forEach(box => { box.checked = true; });
+                found?.click();
+                return found && true""", button);
         assertThat(browser.awaitResult(
                         "return document.querySelector('#notice, dialog p.error:not(:empty)')?.textContent"))
                 .asString()
