@@ -141,8 +141,8 @@ final class SharedPlansTest {
             closed | create /db old | set /db new; setAcl /db auth::cdrwa | false | changed ACL
             reader | create /db old auth::cdrwa | set /db new; setAcl /db auth::cdrwa,ip:10.0.0.1:r | false | ip:10.0.0.1 can read
             below | create -p /a/db old | delete /a/db; setAcl /a auth::cdrwa | false | verybody can read
-            leaked | create /db x auth::cdrwa,digest:b:b2xk:r | delete /db; create /c x auth::cdrwa,digest:b:bmV3:r | true | do not accept
-            doubt | create /db x auth::cdrwa,digest:b:b2xk:r | delete /db | false | return with the earlier password
+            leaked | create /db x auth::cdrwa,digest:b:wA27ydrfvh4jLpOnKd1HUvreCr8=:r | delete /db; create /c x auth::cdrwa,digest:b:wqawPxkN+ytKqR+K+NR3qbw0Adw=:r | true | do not accept
+            doubt | create /db x auth::cdrwa,digest:b:wA27ydrfvh4jLpOnKd1HUvreCr8=:r | delete /db | false | return with the earlier password
             """)
     void bothGuardARestoreAlike(String name, String tree, String changes, boolean isRejected, String message)
             throws Exception {
