@@ -59,7 +59,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -75,7 +74,6 @@ public final class Replication {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replication.class);
     private static final int TRANSFER_TIMEOUT_S = 3;
-    private static final int NOTICE_TIMEOUT_MS = 500;
 
     private final Membership membership;
     private final PublishedState published;
@@ -90,6 +88,7 @@ public final class Replication {
     private final SessionDuties sessions;
     private final ExecutorService expiryThread;
     private final SingleFlight expiring = new SingleFlight();
+    private final ServerTimer timer;
     private final ServerTicks ticks;
     private final LeaseKeeper leases;
     private final UnusedZnodes unused;
@@ -132,6 +131,7 @@ public final class Replication {
         this.published = published;
         this.statistics = statistics;
         this.connections = connections;
+        this.timer = timer;
         this.fatal = fatal;
         int tickMs = config.ensemble().tickTimeMs();
         time = new EnsembleTime(membership.id(), tickMs, new Clocks());
@@ -562,24 +562,20 @@ public final class Replication {
         if (!raft.isRunning()) {
             return;
         }
-        Future<?> notice = leases.stopping();
         try {
-            if (raft.resign().toCompletableFuture().get(TRANSFER_TIMEOUT_S, TimeUnit.SECONDS)) {
+            boolean hasResigned = raft.resign().toCompletableFuture().get(TRANSFER_TIMEOUT_S, TimeUnit.SECONDS);
+            if (hasResigned) {
                 LOG.info("transferred the leadership to another server");
-                awaitNotice(notice);
+            }
+            // An operator or the wait for the quorum may have moved the leadership just before.
+            boolean follows = raft.leader().stream().anyMatch(leader -> leader != membership.id());
+            if ((hasResigned || follows) && !leases.announceStop(task -> timer.later(0, task))) {
+                LOG.info("the leader has not heard that this server stops; it may delay expiries by syncLimit");
             }
         } catch (ExecutionException | TimeoutException failed) {
             LOG.warn("could not transfer the leadership; the other servers will elect a leader", failed);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void awaitNotice(Future<?> notice) throws ExecutionException, InterruptedException {
-        try {
-            notice.get(NOTICE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException _) {
-            LOG.info("the new leader has not heard that this server stops; it may delay expiries by syncLimit");
         }
     }
 

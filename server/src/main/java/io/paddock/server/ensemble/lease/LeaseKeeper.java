@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Future;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
  * Renews the lease of this server with its reports of sessions, and grants leases while it leads. Only the timer's thread
- * calls {@link #renew}. The other methods are thread-safe and never wait.
+ * calls {@link #renew}. The other methods are thread-safe, and only {@link #announceStop} waits.
  */
 public final class LeaseKeeper implements ClientLease {
     /** After a change of the leader, the first requests may find it unready. */
@@ -33,6 +33,8 @@ public final class LeaseKeeper implements ClientLease {
     /** A server that cannot announce its tick for so many renewals serves anyway: unequal ticks are rare. */
     private static final int UNANNOUNCED_RENEWALS_MAX = HURRIED_REQUESTS + 10;
 
+    private static final int STOP_NOTICES_MAX = 10;
+
     private final int self;
     private final long firstConnection;
     private final LeaseRule rule;
@@ -42,9 +44,11 @@ public final class LeaseKeeper implements ClientLease {
     private final SessionSilences silences;
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private final FormerLeaders formerLeaders;
-    private final CompletableFuture<Void> successorKnows = new CompletableFuture<>();
+    private final CountDownLatch successorKnows = new CountDownLatch(1);
     private volatile SessionClock clock;
-    private volatile boolean isStopping;
+
+    /** All requests after this time say that this server stops. */
+    private volatile long stoppingMs = Long.MAX_VALUE;
 
     private long sentMs = Long.MIN_VALUE;
     private long foundMs;
@@ -108,10 +112,24 @@ public final class LeaseKeeper implements ClientLease {
         return clock;
     }
 
-    /** Called before this server stops, so that its successor as the leader need not wait for it. Completes when that knows. */
-    public Future<?> stopping() {
-        isStopping = true;
-        return successorKnows;
+    /**
+     * Tells the leader that this server stops, if it has ever led, so that no expiry waits for its return. Waits for up to half a
+     * second, and returns false if the leader has not answered by then.
+     *
+     * @param timer runs a task in the timer's thread, although the periodic tasks have ended
+     */
+    public boolean announceStop(Executor timer) throws InterruptedException {
+        if (clock.term() < 0) {
+            return true;
+        }
+        stoppingMs = nowMs();
+        for (int notices = 0; notices < STOP_NOTICES_MAX; notices++) {
+            timer.execute(this::renew);
+            if (successorKnows.await(HURRIED_PAUSE_MS, TimeUnit.MILLISECONDS)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Called on each server when a session was created. */
@@ -222,7 +240,7 @@ public final class LeaseKeeper implements ClientLease {
             formerLeaders.handedOver();
         }
         List<Silence> news = new ArrayList<>(term > clock.term() ? formerLeaders.handover(sentMs) : List.of());
-        if (isStopping || !lease.hasStarted()) {
+        if (sentMs >= stoppingMs || !lease.hasStarted()) {
             news.add(formerLeaders.endOfProcess());
         }
         return news;
@@ -282,8 +300,8 @@ public final class LeaseKeeper implements ClientLease {
     /** Takes the leader's answer to a request. */
     public void granted(LeaseGrant grant) {
         lease.renew(grant, nowMs());
-        if (isStopping && grant.term() > clock.term()) {
-            successorKnows.complete(null);
+        if (grant.sentMs() >= stoppingMs && grant.term() > clock.term()) {
+            successorKnows.countDown();
         }
         noteApplied();
     }
