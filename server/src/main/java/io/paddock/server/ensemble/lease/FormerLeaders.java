@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  * <ul>
  *   <li>A session expires only if each of them has reported after the end of its timeout.
  *   <li>If one stays absent for {@code syncLimit}, or its process ends, all timeouts restart once.
- *   <li>One that has reported steadily for {@code syncLimit} is an ordinary follower again.
+ *   <li>After that, or when it has reported steadily for {@code syncLimit}, it is an ordinary follower again.
  * </ul>
  *
  * <p>Only a leader gets reports, so it passes this knowledge to its successor. The successor expires nothing before that, because
@@ -32,6 +32,13 @@ import java.util.function.LongSupplier;
 public final class FormerLeaders {
     /** Stands for the last former leader whose absence has restarted the timeouts. It never reports. */
     private static final int GONE = -1;
+
+    /**
+     * A zone that flaps may not rejoin between short outages, which then look like a long one, while ZooKeeper keeps its leader.
+     * So the direct predecessor stays watched if it returns within so many {@code syncLimit}s of its loss. Without this bound, a
+     * server that flaps for ever would keep the locks of dead clients for ever.
+     */
+    private static final int DOUBT_SYNC_LIMITS = 3;
 
     private final int self;
     private final LeaseRule rule;
@@ -45,6 +52,10 @@ public final class FormerLeaders {
     @GuardedBy("this")
     private final Map<Integer, Reports> reports = new HashMap<>();
 
+    @GuardedBy("this")
+    private Optional<Predecessor> followed = Optional.empty();
+
+    /** The leader before the last term that this server has led. */
     @GuardedBy("this")
     private Optional<Predecessor> predecessor = Optional.empty();
 
@@ -63,7 +74,7 @@ public final class FormerLeaders {
     /** Records that this server follows another one. */
     synchronized void follows(int leader, long term, long nowMs) {
         // An election timeout is shorter than a step, and so is the time between two calls.
-        predecessor = Optional.of(new Predecessor(leader, term, nowMs - 2 * rule.stepMs()));
+        followed = Optional.of(new Predecessor(leader, term, nowMs - 2 * rule.stepMs()));
     }
 
     /**
@@ -74,14 +85,15 @@ public final class FormerLeaders {
      */
     synchronized void startLeading(long leaseMs, long endedTerm, long nowMs) {
         reports.clear();
+        predecessor = followed.map(
+                former -> new Predecessor(former.server(), former.term(), Math.max(leaseMs, former.heardMs())));
+        followed = Optional.empty();
         predecessor.ifPresent(former -> {
+            watch(former.server(), former.heardMs());
             if (former.term() <= endedTerm) {
                 ended(former.server(), nowMs);
-            } else {
-                watch(former.server(), Math.max(leaseMs, former.heardMs()));
             }
         });
-        predecessor = Optional.empty();
     }
 
     /** Returns what the leader must learn from this server, until {@link #handedOver}. */
@@ -113,47 +125,57 @@ public final class FormerLeaders {
         Reports after = new Reports(known.firstMs(), isSteady ? known.steadyMs() : nowMs, nowMs);
         reports.put(server, after);
         for (Silence silence : silences) {
-            if (silence.isOfServer()) {
-                takeOver(server, (int) silence.owner(), nowMs - silence.ageMs());
+            if (silence.isOfServer() && silence.owner() == server) {
+                ended(server, nowMs);
+            } else if (silence.isOfServer() && before == null) {
+                // A sender that gets no answer repeats its handover.
+                takeOver((int) silence.owner(), nowMs - silence.ageMs());
             }
         }
         Long heardMs = watched.remove(server);
         if (heardMs == null) {
             return OptionalLong.empty();
         }
-        // Also after a long absence: it may have been several short ones, with too little time between them to rejoin.
-        if (nowMs - after.steadyMs() < rule.syncLimitMs()) {
-            watch(server, nowMs);
-        }
         if (nowMs - heardMs >= rule.syncLimitMs()) {
             watch(GONE, heardMs);
+            if (mayStillLeadZooKeeper(server, nowMs)) {
+                watch(server, nowMs);
+            }
             return OptionalLong.empty();
+        }
+        if (nowMs - after.steadyMs() < rule.syncLimitMs()) {
+            watch(server, nowMs);
         }
         return isSteady ? OptionalLong.empty() : OptionalLong.of(heardMs);
     }
 
     @GuardedBy("this")
-    private void takeOver(int sender, int server, long heardMs) {
+    private boolean mayStillLeadZooKeeper(int server, long nowMs) {
+        return predecessor
+                .filter(former -> former.server() == server)
+                .filter(former -> nowMs - former.heardMs() < DOUBT_SYNC_LIMITS * rule.syncLimitMs())
+                .isPresent();
+    }
+
+    @GuardedBy("this")
+    private void takeOver(int server, long heardMs) {
         Reports own = reports.get(server);
-        if (server == sender) {
-            if (watched.containsKey(server)) {
-                ended(server, heardMs);
-            }
-        } else if (own == null) {
+        if (own == null) {
             watch(server, heardMs);
+        } else if (own.firstMs() - heardMs >= rule.syncLimitMs()) {
+            watch(GONE, heardMs);
         } else {
             watch(server, own.lastMs());
-            if (own.firstMs() - heardMs >= rule.syncLimitMs()) {
-                watch(GONE, heardMs);
-            }
         }
     }
 
-    /** ZooKeeper does not wait for a leader whose process has ended. */
+    /** ZooKeeper does not wait for a leader whose process has ended, and may have replaced it long before. */
     @GuardedBy("this")
     private void ended(int server, long atMs) {
-        watched.remove(server);
-        watch(GONE, atMs - rule.syncLimitMs());
+        Long heardMs = watched.remove(server);
+        if (heardMs != null) {
+            watch(GONE, Math.min(heardMs, atMs - rule.syncLimitMs()));
+        }
     }
 
     @GuardedBy("this")

@@ -121,6 +121,61 @@ final class FormerLeadersTest {
         assertThat(third.restartMs(111_000)).isEqualTo(NO_RESTART);
     }
 
+    @Test
+    void aFormerLeaderThatFlapsForEverStopsRestartingTheTimeouts() {
+        for (long backMs = 112_000; backMs < 900_000; backMs += 17_000) {
+            report(second, 1, backMs, backMs + 5_000);
+        }
+
+        assertThat(second.restartMs(LATE_MS)).isEqualTo(146_000);
+    }
+
+    @Test
+    void aServerThatFlapsForEverIsNotPassedFromLeaderToLeader() {
+        electThird(104_000);
+        third.reported(2, second.handover(107_000), 107_000);
+        report(third, 2, 108_000, 118_000);
+
+        report(third, 1, 120_000, 125_000);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(112_000);
+    }
+
+    @Test
+    void aLateHandoverDoesNotWatchAServerAfterItsLongAbsence() {
+        electThird(104_000);
+        report(third, 1, 111_000, 112_000);
+
+        third.reported(2, second.handover(112_000), 112_000);
+        report(third, 2, 113_000, 123_000);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(112_000);
+    }
+
+    @Test
+    void aSenderThatGetsNoAnswerHandsOverOnlyOnce() {
+        electThird(104_000);
+
+        for (long ms = 107_000; ms < 200_000; ms += 1_000) {
+            third.reported(2, second.handover(ms), ms);
+            if (ms >= 108_000 && ms <= 150_000) {
+                third.reported(1, List.of(), ms);
+            }
+        }
+        third.reported(1, List.of(), 200_000);
+        third.reported(2, second.handover(200_000), 200_000);
+        report(third, 2, 201_000, 211_000);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(NO_RESTART);
+    }
+
+    @Test
+    void theNewProcessOfALeaderThatWasLostLongAgoRestartsNothing() {
+        second.reported(1, List.of(Silence.ofServer(1, 0)), 500_000);
+
+        assertThat(second.restartMs(LATE_MS)).isEqualTo(112_000);
+    }
+
     private void electThird(long leaseMs) {
         third.follows(2, 2, leaseMs + 1_000);
         third.startLeading(leaseMs, NO_TERM, leaseMs + 2_000);
