@@ -50,7 +50,7 @@ final class CompareMainTest {
         --help                           | 0 | how many scripts to run (10)
         --fast yes                       | 2 | Unknown options: '--fast'
         --seeds                          | 2 | Missing required parameter for option '--seeds'
-        --seeds many                     | 2 | 'many' is not an int
+        --seeds many                     | 2 | '''many'' is not an int'
         --failovers 1 --left zookeeper:3 | 2 | expected two ensembles of 3
             --scenarios flood                | 2 | unknown scenario flood
             --scenarios all --seeds 1        | 2 | cannot combine --seeds
