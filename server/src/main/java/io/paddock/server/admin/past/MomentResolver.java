@@ -1,15 +1,22 @@
 package io.paddock.server.admin.past;
 
+import io.paddock.command.Command;
+import io.paddock.machine.Decision;
 import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.past.PastStatus;
+import io.paddock.path.ZnodePath;
+import io.paddock.server.ensemble.replica.LogReplayer;
 
 /** Replaces the times in a query by zxids, for a log that a wrong clock has written to. Owned by one thread. */
-final class MomentResolver {
+final class MomentResolver implements LogReplayer.Observer {
     private final PastQuery query;
     private final long baseZxid;
     private final Candidates at;
     private final Candidates until;
+
+    /** Whether the entry in progress can change the result of the query. */
+    private boolean matters;
 
     /**
      * A query that needs no {@link Timeline}.
@@ -23,6 +30,7 @@ final class MomentResolver {
         private final Moment wanted;
         private long firstZxid;
         private long lastZxid;
+        private boolean differ;
         private boolean isComplete;
 
         Candidates(Moment wanted) {
@@ -30,10 +38,12 @@ final class MomentResolver {
             isComplete = wanted.kind() != Moment.Kind.TIME;
         }
 
-        void add(long zxid, Timeline.Range moments) {
+        void add(long zxid, Timeline.Range moments, boolean matters) {
             isComplete |= moments.low() > wanted.value();
             if (!isComplete) {
-                firstZxid = moments.high() <= wanted.value() ? zxid : firstZxid;
+                boolean isEarlier = moments.high() <= wanted.value();
+                firstZxid = isEarlier ? zxid : firstZxid;
+                differ = !isEarlier && (differ || matters);
                 lastZxid = zxid;
             }
         }
@@ -43,7 +53,7 @@ final class MomentResolver {
         }
 
         boolean areSeveral() {
-            return firstZxid != lastZxid;
+            return differ && firstZxid != lastZxid;
         }
     }
 
@@ -53,6 +63,7 @@ final class MomentResolver {
         this.baseZxid = baseZxid;
         at = new Candidates(query.at());
         until = new Candidates(query.until());
+        matters = baseZxid > 0;
     }
 
     /** Returns whether a query depends on the times in the log. */
@@ -62,8 +73,38 @@ final class MomentResolver {
 
     /** Takes the next entry, with the last zxid after it and the moments at which it can have been written. */
     void add(long zxid, Timeline.Range moments) {
-        at.add(zxid, moments);
-        until.add(zxid, moments);
+        at.add(zxid, moments, matters);
+        until.add(zxid, moments, matters);
+        matters = false;
+    }
+
+    @Override
+    public void beforeStep(Decision.Step step, long timeMs) {
+        // The servers keep their own znodes up to date without listing the changes.
+        matters |= ZnodePath.isWithin(query.path(), ZnodePath.ZOOKEEPER)
+                || changesSilently(step.request().command())
+                || step.outcome().changes().stream().anyMatch(change -> isRead(change.path()));
+    }
+
+    @Override
+    public void beforeRestore(long zxid, long timeMs) {
+        matters = true;
+    }
+
+    /** These commands trigger no watch, so their outcome lists no change. */
+    private boolean changesSilently(Command command) {
+        return switch (command) {
+            case Command.SetAcl set -> isRead(set.path());
+            case Command.RaiseSequence raise -> isRead(raise.path());
+            case Command.Multi multi -> multi.parts().stream().anyMatch(this::changesSilently);
+            default -> false;
+        };
+    }
+
+    /** The path can be that of a refused request. */
+    private boolean isRead(String path) {
+        return ZnodePath.isLegal(path)
+                && (ZnodePath.isWithin(path, query.path()) || path.endsWith("/" + PastQuery.MARKER));
     }
 
     /** Returns whether further entries would change nothing. */
@@ -74,7 +115,7 @@ final class MomentResolver {
     /**
      * Returns the query after the replay. A list of changes gets all that can belong to its period.
      *
-     * @throws QueryRejectedException if it asks for znodes, and several states can be meant
+     * @throws QueryRejectedException if it asks for znodes, and several states of them can be meant
      */
     Resolved finish() {
         if (query.kind().hasZnodes() && at.areSeveral()) {

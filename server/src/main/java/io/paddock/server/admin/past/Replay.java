@@ -118,7 +118,7 @@ public final class Replay {
             resolver.add(oldest.zxid(), timeline.moments(oldest.index(), oldest.timeMs()));
         }
         readLog(oldest.index(), resolver::isComplete, (entry, term, index) -> {
-            replica.apply(entry, term, index, LogReplayer.Observer.NONE);
+            replica.apply(entry, term, index, resolver);
             resolver.add(replica.zxid(), timeline.moments(index, EntryCodec.timeMsOf(ByteBuffer.wrap(entry), 0)));
         });
         return resolver.finish();

@@ -62,7 +62,7 @@ public final class EnsembleTime implements EntryClock {
     }
 
     private long monotonicMs() {
-        return Math.floorDiv(host.nanos(), TimeUnit.MILLISECONDS.toNanos(1));
+        return ClockPair.toMs(host.nanos());
     }
 
     private ClockHistory history() {
@@ -73,7 +73,11 @@ public final class EnsembleTime implements EntryClock {
         long askedMs = monotonicMs();
         return host.read(server).thenApply(reading -> {
             if (!host.leads()) {
-                steady.hear(reading.steady(), askedMs, host.leader().equals(OptionalInt.of(server)));
+                steady.hear(
+                        reading.steady(),
+                        askedMs,
+                        host.leader().equals(OptionalInt.of(server)),
+                        history().run());
             }
             return reading.clockMs();
         });
@@ -84,14 +88,19 @@ public final class EnsembleTime implements EntryClock {
         if (lacksCount() || isJump(clocks.nowMs(), currentCount()) || lastMs - clocks.nowMs() > tickMs) {
             clocks.outdate();
         }
-        clocks.awaitFirst(host.others(), WAIT_TIMEOUT_MS);
+        // Without the count of another server, a clock that is ahead would pass for downtime.
+        long waitMs = lacksCount() ? SteadyClock.ANSWER_MS_MAX : WAIT_TIMEOUT_MS;
+        host.await(clocks.readUnlessCurrent(host.others()), waitMs);
         log.lead(lastMs);
         steady.lead(term);
         ledSinceMs = monotonicMs();
     }
 
     private SteadyTime currentCount() {
-        SteadyTime count = steady.now();
+        return ifCurrent(steady.now());
+    }
+
+    private SteadyTime ifCurrent(SteadyTime count) {
         return history().isKnown() && count.run() >= history().run() ? count : SteadyTime.NONE;
     }
 
@@ -123,8 +132,8 @@ public final class EnsembleTime implements EntryClock {
     private Stamp next() {
         CoordinationMachine state = host.machine();
         ClockHistory history = state.metadata().clock();
-        long readMs = monotonicMs();
-        long timeMs = log.nowMs();
+        ClockPair now = ClockPair.read(log::nowMs, host::nanos);
+        long timeMs = now.clockMs();
         if (!history.isKnown()) {
             witness.look();
             // The first steady time fixes which earlier times are doubtful.
@@ -134,7 +143,8 @@ public final class EnsembleTime implements EntryClock {
             }
         }
         return new Stamp(
-                timeMs, steady.next(timeMs, readMs, history, state.position().timeMs()));
+                timeMs,
+                steady.next(timeMs, now.monotonicMs(), history, state.position().timeMs()));
     }
 
     /** Returns how long ago a znode was last written, at least. Only for the leader. */
@@ -142,7 +152,7 @@ public final class EnsembleTime implements EntryClock {
         ClockHistory history = history();
         Stamp now = next();
         if (history.isKnown()) {
-            return now.steady().ms() - history.writtenMs(stat.mzxid(), stat.mtimeMs());
+            return now.steady().ms() - history.writtenMs(stat.mzxid(), stat.mtimeMs()) - ClockHistory.JUMP_MS;
         }
         long ageMs = witness.ageMs(stat.mtimeMs(), now.timeMs());
         return monotonicMs() - ledSinceMs < (long) REPORT_TICKS * tickMs ? 0 : ageMs;
@@ -196,12 +206,14 @@ public final class EnsembleTime implements EntryClock {
     /** Returns the present, for a query about the past. */
     public Present present() {
         lookAsWitness();
-        SteadyTime count = currentCount();
-        long clockMs = host.clockMs();
+        OptionalLong errorMs = clocks.smallErrorMs();
+        ClockPair now = ClockPair.read(host::clockMs, host::nanos);
+        SteadyTime count = ifCurrent(steady.at(now.monotonicMs()));
+        long clockMs = now.clockMs() - errorMs.orElse(0);
         long apartMs = Math.max(
                 Math.abs(clocks.aheadMs()),
                 Math.abs(clocks.aheadOfMs(host.leader().orElse(-1))));
-        boolean differs = !count.isKnown() && apartMs > Math.max(tickMs, Setback.IGNORED_MS);
+        boolean differs = !count.isKnown() && errorMs.isEmpty() && apartMs > Math.max(tickMs, Setback.IGNORED_MS);
         boolean isStale = !history().isKnown() && clocks.isOutdated();
         return new Present(
                 clockMs, count, differs || isStale || witness.unrecorded().isPresent());

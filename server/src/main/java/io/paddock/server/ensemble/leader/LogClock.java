@@ -56,9 +56,10 @@ final class LogClock {
      * @param lastMs the latest time in the log
      */
     synchronized void lead(long lastMs) {
-        long clock = clockMs.getAsLong();
+        ClockPair read = ClockPair.read(clockMs, nanos);
+        long clock = read.clockMs();
         baseMs = Math.max(lastMs, clock);
-        baseNanos = nanos.getAsLong();
+        baseNanos = read.nanos();
         if (lastMs - clock > toleranceMs && !mayGoBack(lastMs - clock)) {
             LOG.warn(
                     "the time in the log is {} s ahead of the clock, because an earlier leader's clock was"
@@ -70,9 +71,10 @@ final class LogClock {
 
     /** Returns the time for the next entry. */
     synchronized long nowMs() {
-        long now = nanos.getAsLong();
+        ClockPair read = ClockPair.read(clockMs, nanos);
+        long now = read.nanos();
         long elapsedMs = TimeUnit.NANOSECONDS.toMillis(now - baseNanos);
-        long clock = clockMs.getAsLong();
+        long clock = read.clockMs();
         long slowMs = baseMs + elapsedMs - elapsedMs / SLOWDOWN;
         if (clock < slowMs) {
             if (!mayGoBack(slowMs - clock)) {

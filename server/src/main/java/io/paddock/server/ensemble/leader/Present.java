@@ -5,7 +5,7 @@ import io.paddock.command.SteadyTime;
 /**
  * What a server knows about the present, to relate the times in the log to it.
  *
- * @param clockMs its own wall clock, from which ages count
+ * @param clockMs its own wall clock, less a small error that the other servers show, from which ages count
  * @param steady the same moment in the ensemble's steady time, if it has the current count
  * @param isDoubtful whether that clock differs from the log's by an amount that neither the log nor {@code steady} shows
  */

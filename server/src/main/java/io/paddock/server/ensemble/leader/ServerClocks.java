@@ -13,9 +13,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -33,6 +32,8 @@ public final class ServerClocks {
     private static final long SHORT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
     /** With two clocks, it is unknown which one is correct. */
     private static final int CLOCKS_MIN = 3;
+
+    private static final long SMALL_ERROR_MS_MAX = 60_000;
 
     private final int self;
     private final LongSupplier clockMs;
@@ -114,7 +115,7 @@ public final class ServerClocks {
         }
     }
 
-    /** Makes {@link #look} and {@link #awaitFirst} treat the other clocks as unknown, until they are read again. */
+    /** Makes {@link #look} and {@link #readUnlessCurrent} treat the other clocks as unknown, until they are read again. */
     public synchronized void outdate() {
         isOutdated = true;
     }
@@ -169,24 +170,14 @@ public final class ServerClocks {
         });
     }
 
-    /** Reads the clocks of the other servers unless some are known and current. Waits for the answers up to {@code timeoutMs}. */
-    public void awaitFirst(Set<Integer> others, long timeoutMs) {
-        CompletableFuture<Void> first;
+    /** Reads the clocks of the other servers unless some are known and current. The result completes with the last answer. */
+    public synchronized Future<Void> readUnlessCurrent(Set<Integer> others) {
         isAlone = others.isEmpty();
-        synchronized (this) {
-            if (others.isEmpty() || !(offsets.isEmpty() || isOutdated || hasJumpedSince(readOwnMs))) {
-                return;
-            }
-            readAll(others);
-            first = reading;
+        if (others.isEmpty() || !(offsets.isEmpty() || isOutdated || hasJumpedSince(readOwnMs))) {
+            return CompletableFuture.completedFuture(null);
         }
-        try {
-            first.get(timeoutMs, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException silent) {
-            LOG.debug("the clocks of the other servers are not known yet", silent);
-        }
+        readAll(others);
+        return reading;
     }
 
     /** Returns this server's time, or the median if most other servers differ from it. */
@@ -209,6 +200,22 @@ public final class ServerClocks {
                         .filter(witness -> !hasJumpedSince(witness.getValue()))
                         .map(witness -> others.get(witness.getKey()))
                         .anyMatch(clock -> clock != null && Math.abs(clock - nowMs) <= toleranceMs);
+    }
+
+    /**
+     * Returns by how much this server's clock is ahead of {@link #nowMs}, if every server finds the same median. Empty if
+     * that is more than a minute, or if this clock has jumped since the others were read.
+     */
+    OptionalLong smallErrorMs() {
+        long own = clockMs.getAsLong();
+        List<Long> clocks = clocks(own).values().stream().sorted().toList();
+        long errorMs = own - middle(new ArrayList<>(clocks), own);
+        boolean isClear = clocks.size() >= CLOCKS_MIN
+                && clocks.get(clocks.size() / 2) - clocks.get((clocks.size() - 1) / 2) <= toleranceMs
+                && !witnesses.values().stream().allMatch(this::hasJumpedSince);
+        return isClear && Math.abs(errorMs) <= SMALL_ERROR_MS_MAX
+                ? OptionalLong.of(Math.abs(errorMs) <= toleranceMs ? 0 : errorMs)
+                : OptionalLong.empty();
     }
 
     /** Returns by how much this server's clock is ahead of the median of the others; 0 if none is known. */

@@ -22,7 +22,7 @@ final class SteadyClock {
     private static final int TERM_SHIFT = 20;
 
     /** A slower answer does not tell the time well enough. */
-    private static final long ANSWER_MS_MAX = 1_000;
+    static final long ANSWER_MS_MAX = 1_000;
 
     private final LongSupplier monotonicMs;
     private final Runnable onDoubt;
@@ -54,17 +54,28 @@ final class SteadyClock {
 
     /** Returns this server's count, or {@link SteadyTime#NONE}. */
     synchronized SteadyTime now() {
-        return run == 0 ? SteadyTime.NONE : new SteadyTime(run, monotonicMs.getAsLong() + offsetMs);
+        return at(monotonicMs.getAsLong());
+    }
+
+    /** Returns the same for a reading of this server's monotonic clock. */
+    synchronized SteadyTime at(long readMs) {
+        return run == 0 ? SteadyTime.NONE : new SteadyTime(run, readMs + offsetMs);
     }
 
     /**
-     * Takes the count that another server has just reported.
+     * Takes the count that another server has just reported. That of the leader replaces even a later run, which a
+     * deposed leader can have begun.
      *
      * @param askedMs when this server sent its request, on its monotonic clock
+     * @param loggedRun the run of the last applied entry
      */
-    synchronized void hear(SteadyTime reported, long askedMs, boolean isFromLeader) {
+    synchronized void hear(SteadyTime reported, long askedMs, boolean isFromLeader, long loggedRun) {
         long answeredMs = monotonicMs.getAsLong();
-        if (reported.run() > run && answeredMs - askedMs <= ANSWER_MS_MAX) {
+        long currentRun = Math.max(1, loggedRun);
+        boolean isBetter = (isFromLeader && reported.run() >= currentRun)
+                ? reported.run() != run
+                : run < currentRun && reported.run() > run;
+        if (isBetter && answeredMs - askedMs <= ANSWER_MS_MAX) {
             run = reported.run();
             offsetMs = reported.ms() - answeredMs;
         } else if (reported.run() == run && isFromLeader) {

@@ -6,8 +6,13 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.LoggerFactory;
 
-/** The clocks, the state and the peers of a server, as {@link EnsembleTime} needs them. Any thread; no method waits. */
+/** The clocks, the state and the peers of a server, as {@link EnsembleTime} needs them. Any thread; only {@link #await} waits. */
 public interface TimeHost {
 
     /** The clocks of another server. One that is starting, or runs an earlier release, lacks some. */
@@ -33,6 +38,17 @@ public interface TimeHost {
 
     /** Sends a new request for the clocks of another server. */
     CompletionStage<Reading> read(int server);
+
+    /** Waits for the answers to such requests, or until the time is up. */
+    default void await(Future<?> answers, long timeoutMs) {
+        try {
+            answers.get(timeoutMs, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException silent) {
+            LoggerFactory.getLogger(TimeHost.class).debug("the clocks of the other servers are not known yet", silent);
+        }
+    }
 
     /** Sends a batch to the leader's log. It may be lost. */
     void propose(byte[] batch);

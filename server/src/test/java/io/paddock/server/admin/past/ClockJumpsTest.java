@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.acl.Acl;
+import io.paddock.command.ClockHistory;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.past.PastQuery;
@@ -19,10 +20,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Draws jumps of one, some and all clocks, with quiet times, elections, restarts and suspensions. The oracle is true time.
+ * Draws jumps of one, some and all clocks, with quiet times, elections, restarts, suspensions and slow messages. The oracle is true time.
  *
  * <p>It leaves out what no server can know: a change of the clocks while all servers are down, and a jump that cancels a
  * suspension before any server has looked at its clock.
@@ -72,6 +74,8 @@ final class ClockJumpsTest {
             story.clear();
             story.add("seed " + seed);
             start(List.of(1, 3, 3, 5).get(random.nextInt(4)), format);
+            int delayMsMax = List.of(0, 20, 450).get(random.nextInt(3));
+            ensemble.delayMs = () -> random.nextInt(1 + delayMsMax);
             for (int step = 0; step < 40; step++) {
                 step();
                 sweep();
@@ -79,8 +83,10 @@ final class ClockJumpsTest {
             }
             settle();
             sweep();
-            ensemble.pass(20 * MINUTE_MS);
-            sweep();
+            for (int minute = 0; minute < 20; minute++) {
+                ensemble.pass(MINUTE_MS);
+                sweep();
+            }
             ask();
             assertThat(ttls).as("%s", story).isEmpty();
             writeTtl("/last", HOUR_MS);
@@ -101,8 +107,10 @@ final class ClockJumpsTest {
             ensemble.pass(random.nextLong(10 * SECOND_MS));
         } else if (choice < 45) {
             ensemble.pass(random.nextLong(random.nextBoolean() ? MINUTE_MS : 10 * MINUTE_MS));
-        } else if (choice < 60) {
+        } else if (choice < 55) {
             jump();
+        } else if (choice < 60) {
+            jumpTwiceAndElect();
         } else if (choice < 68) {
             setAll(0);
         } else if (choice < 84) {
@@ -143,6 +151,19 @@ final class ClockJumpsTest {
         for (int i = 0; i < count; i++) {
             ensemble.servers.get((first + i) % ensemble.servers.size()).errorMs = errorMs;
         }
+    }
+
+    /** The other servers have no time to hear of the first jump, except through the log. */
+    private void jumpTwiceAndElect() {
+        jump();
+        writeTtl("/t" + random.nextInt(12), 1 + random.nextLong(10 * MINUTE_MS));
+        Server old = ensemble.leader();
+        old.isUp = ensemble.servers.size() == 1;
+        jump();
+        ensemble.elect(ensemble.servers.get((old.id + 1) % ensemble.servers.size()));
+        sweep();
+        ask();
+        old.isUp = true;
     }
 
     private void setAll(long errorMs) {
@@ -219,15 +240,13 @@ final class ClockJumpsTest {
             long trueMs =
                     ensemble.log.get(random.nextInt(ensemble.log.size())).trueMs() + random.nextLong(20 * SECOND_MS);
             trueMs = Math.min(ensemble.nowMs, trueMs);
-            // With a correct clock, this age is the true time too.
-            long wantedMs = server.clockMs() - (ensemble.nowMs - trueMs);
             long earliest = ensemble.zxidAt(trueMs - TOLERANCE_MS);
             long latest = ensemble.zxidAt(trueMs + TOLERANCE_MS);
-            assertThat(ensemble.resolve(server, PastQuery.Kind.LOG, wantedMs))
+            assertThat(ensemble.resolve(server, PastQuery.Kind.LOG, trueMs))
                     .as("changes since %d at server %d in %s", trueMs, server.id, story)
                     .isLessThanOrEqualTo(latest);
             try {
-                assertThat(ensemble.resolve(server, PastQuery.Kind.ZNODE, wantedMs))
+                assertThat(ensemble.resolve(server, PastQuery.Kind.ZNODE, trueMs))
                         .as("state at %d at server %d in %s", trueMs, server.id, story)
                         .isBetween(earliest, latest);
                 answers++;
@@ -269,6 +288,104 @@ final class ClockJumpsTest {
         assertThat(ensemble.sweep()).isEmpty();
         ensemble.pass(2 * MINUTE_MS);
         assertThat(ensemble.sweep()).containsExactly("/ttl");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_500, 30_000})
+    void aPauseBetweenTheTwoClocksIsNoJump(long pauseMs) {
+        start(1, 9);
+        ClockHistory before = ensemble.leader().machine().metadata().clock();
+
+        ensemble.leader().pauseMs = pauseMs;
+        writeTtl("/paused", HOUR_MS);
+        writeTtl("/next", HOUR_MS);
+
+        assertThat(ensemble.leader().machine().metadata().clock()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 0", "8, 1", "9, 0", "9, 1"})
+    void aClockThatIsSomeSecondsOffHidesNoMoment(int format, int skewed) {
+        start(3, format);
+        ensemble.servers.get(skewed).errorMs = 7 * SECOND_MS;
+        ensemble.pass(SETTLE_MS);
+
+        long trueMs = writeEverySecond("/busy") - 30 * SECOND_MS;
+
+        for (Server server : ensemble.servers) {
+            assertThat(ensemble.resolve(server, PastQuery.Kind.ZNODE, trueMs)).isEqualTo(ensemble.zxidAt(trueMs));
+        }
+    }
+
+    @Test
+    void aSmallJumpHidesOnlyTheZnodesThatChangedAroundTheMoment() {
+        start(3, 9);
+        writeTtl("/quiet", HOUR_MS);
+        long trueMs = writeEverySecond("/busy") - 30 * SECOND_MS;
+        setAll(5 * SECOND_MS);
+        ensemble.pass(SETTLE_MS);
+
+        assertThat(ensemble.resolve(ensemble.leader(), PastQuery.Kind.ZNODE, "/quiet", trueMs))
+                .isBetween(ensemble.zxidAt(trueMs - 10 * SECOND_MS), ensemble.zxidAt(trueMs));
+        assertThatThrownBy(() -> ensemble.resolve(ensemble.leader(), PastQuery.Kind.ZNODE, "/busy", trueMs))
+                .hasMessageContaining("a server's clock was wrong");
+    }
+
+    @Test
+    void aSuspendedLeaderThatWasReplacedHidesNoMoment() {
+        start(3, 9);
+        Server old = ensemble.leader();
+        old.isUp = false;
+        ensemble.elect(ensemble.servers.get(1));
+        ensemble.pass(10 * MINUTE_MS);
+        old.suspend(10 * MINUTE_MS);
+        old.isUp = true;
+        old.isDeposed = true;
+        old.time.check();
+        old.isDeposed = false;
+        ensemble.pass(SETTLE_MS);
+
+        long trueMs = writeEverySecond("/busy") - 30 * SECOND_MS;
+
+        for (Server server : ensemble.servers) {
+            assertThat(ensemble.resolve(server, PastQuery.Kind.ZNODE, trueMs)).isEqualTo(ensemble.zxidAt(trueMs));
+        }
+    }
+
+    @Test
+    void aServerThatRebootsWithAWrongClockAndLeadsAtOnceEndsNoTtl() {
+        start(3, 9);
+        writeTtl("/ttl", 10 * MINUTE_MS);
+        Server rebooted = ensemble.leader();
+        ensemble.delayMs = () -> 200;
+
+        rebooted.errorMs = HOUR_MS;
+        rebooted.start();
+        ensemble.elect(rebooted);
+
+        assertThat(ensemble.sweep()).isEmpty();
+    }
+
+    @Test
+    void aStepTooSmallForTheStateEndsNoTtlEarly() {
+        start(1, 9);
+        writeTtl("/ttl", 10 * SECOND_MS + 100);
+        setAll(-200);
+        ensemble.pass(10 * SECOND_MS);
+        writeTtl("/ttl", 0);
+        setAll(0);
+        ensemble.pass(10 * SECOND_MS);
+
+        assertThat(ensemble.sweep()).isEmpty();
+    }
+
+    /** Returns the time at the end. */
+    private long writeEverySecond(String path) {
+        for (int i = 0; i < 60; i++) {
+            writeTtl(path, HOUR_MS);
+            ensemble.pass(SECOND_MS);
+        }
+        return ensemble.nowMs;
     }
 
     @Test

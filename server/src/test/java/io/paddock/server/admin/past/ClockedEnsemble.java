@@ -15,6 +15,7 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.server.ensemble.leader.EnsembleTime;
+import io.paddock.server.ensemble.leader.Present;
 import io.paddock.server.ensemble.leader.TimeHost;
 import io.paddock.session.Owner;
 import io.paddock.store.StoreSettings;
@@ -23,18 +24,23 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
  * Servers with simulated clocks around the product's clocks, entries, state machine and search of the past. They share one
- * state, so none lags, and their messages take no time.
+ * state, so none lags.
  */
 final class ClockedEnsemble implements AutoCloseable {
     static final int TICK_MS = 2_000;
@@ -46,6 +52,10 @@ final class ClockedEnsemble implements AutoCloseable {
     /** The true time. */
     long nowMs = 1_800_000_000_000L;
 
+    /** Gives the time that each request for a status takes, and each answer. */
+    LongSupplier delayMs = () -> 0;
+
+    private final Queue<Message> messages = new PriorityQueue<>(Comparator.comparingLong(Message::dueMs));
     private final WriteBehindStore store;
     private final CoordinationMachine machine;
     private OptionalInt leader = OptionalInt.empty();
@@ -53,13 +63,22 @@ final class ClockedEnsemble implements AutoCloseable {
     private long sequence;
 
     /** An entry, with the last zxid after it and its true time. */
-    record Written(Entry entry, long zxid, long trueMs) {}
+    record Written(Entry entry, long zxid, long trueMs, List<Decision.Step> steps) {}
+
+    private record Message(long dueMs, Runnable arrival) {}
 
     final class Server implements TimeHost {
         final int id;
         long errorMs;
         boolean isUp;
         EnsembleTime time;
+
+        /** The process stands still for this long when it next reads its wall clock. */
+        long pauseMs;
+
+        /** Whether it has yet to learn that another server leads. */
+        boolean isDeposed;
+
         private long bootMs;
 
         Server(int id) {
@@ -80,6 +99,8 @@ final class ClockedEnsemble implements AutoCloseable {
 
         @Override
         public long clockMs() {
+            nowMs += pauseMs;
+            pauseMs = 0;
             return nowMs + errorMs;
         }
 
@@ -108,21 +129,35 @@ final class ClockedEnsemble implements AutoCloseable {
 
         @Override
         public boolean leads() {
-            return leader.equals(OptionalInt.of(id));
+            return isDeposed || leader.equals(OptionalInt.of(id));
         }
 
         @Override
         public CompletionStage<Reading> read(int server) {
             Server other = servers.get(server);
-            return other.isUp
-                    ? CompletableFuture.completedFuture(
-                            new Reading(OptionalLong.of(other.clockMs()), other.time.steadyTime()))
-                    : CompletableFuture.failedFuture(new IOException("down"));
+            CompletableFuture<Reading> answer = new CompletableFuture<>();
+            send(() -> {
+                if (other.isUp) {
+                    Reading reading = new Reading(OptionalLong.of(other.clockMs()), other.time.steadyTime());
+                    send(() -> answer.complete(reading));
+                } else {
+                    answer.completeExceptionally(new IOException("down"));
+                }
+            });
+            return answer;
+        }
+
+        @Override
+        public void await(Future<?> answers, long timeoutMs) {
+            long endMs = nowMs + timeoutMs;
+            while (!answers.isDone() && nowMs < endMs) {
+                advance(1);
+            }
         }
 
         @Override
         public void propose(byte[] batch) {
-            if (leader.isPresent()) {
+            if (leader.isPresent() && !isDeposed) {
                 append(batch);
             }
         }
@@ -141,6 +176,24 @@ final class ClockedEnsemble implements AutoCloseable {
         pass(TICK_MS);
         write(new Command.Sync());
         pass(2 * TICK_MS);
+    }
+
+    private void send(Runnable arrival) {
+        long ms = delayMs.getAsLong();
+        if (ms == 0) {
+            arrival.run();
+        } else {
+            messages.add(new Message(nowMs + ms, arrival));
+        }
+    }
+
+    private void advance(long ms) {
+        long endMs = nowMs + ms;
+        while (!messages.isEmpty() && messages.element().dueMs() <= endMs) {
+            nowMs = Math.max(nowMs, messages.element().dueMs());
+            messages.remove().arrival().run();
+        }
+        nowMs = Math.max(nowMs, endMs);
     }
 
     void raiseTo(int format) {
@@ -170,7 +223,7 @@ final class ClockedEnsemble implements AutoCloseable {
             long stepMs = passedMs < 2 * STATUS_MS ? TICK_MS / 2 : STATUS_MS;
             boolean exchangesStatus = (nowMs + stepMs) / STATUS_MS > nowMs / STATUS_MS;
             passedMs += stepMs;
-            nowMs += stepMs;
+            advance(stepMs);
             for (Server server : servers) {
                 if (server.isUp && exchangesStatus) {
                     server.time.compare();
@@ -193,7 +246,13 @@ final class ClockedEnsemble implements AutoCloseable {
         Decision decision = machine.decide(entry, term, log.size());
         decision.batches().forEach(decided -> decided.steps().forEach(machine::publish));
         machine.finish(decision);
-        log.add(new Written(entry, machine.lastZxid(), nowMs));
+        log.add(new Written(
+                entry,
+                machine.lastZxid(),
+                nowMs,
+                decision.batches().stream()
+                        .flatMap(decided -> decided.steps().stream())
+                        .toList()));
         return decision;
     }
 
@@ -204,15 +263,22 @@ final class ClockedEnsemble implements AutoCloseable {
         return expired;
     }
 
-    /** Returns the zxid that a server takes for the state at a time, or after which it lists the changes. */
-    long resolve(Server server, PastQuery.Kind kind, long timeMs) {
+    /** Returns the zxid that a server takes for the state at a true time, or after which it lists the changes. Asks by age. */
+    long resolve(Server server, PastQuery.Kind kind, long trueMs) {
+        return resolve(server, kind, "/", trueMs);
+    }
+
+    long resolve(Server server, PastQuery.Kind kind, String path, long trueMs) {
+        Present present = server.time.present();
+        long timeMs = present.clockMs() - (nowMs - trueMs);
         Timeline timeline = new Timeline(-1, 0, SteadyTime.NONE);
         for (int index = 0; index < log.size(); index++) {
             timeline.add(index, log.get(index).entry());
         }
-        timeline.finish(server.time.present());
-        MomentResolver resolver = new MomentResolver(new PastQuery(kind, "/", Moment.ofTime(timeMs)), 0);
+        timeline.finish(present);
+        MomentResolver resolver = new MomentResolver(new PastQuery(kind, path, Moment.ofTime(timeMs)), 0);
         for (int index = 0; index < log.size(); index++) {
+            log.get(index).steps().forEach(step -> resolver.beforeStep(step, 0));
             resolver.add(
                     log.get(index).zxid(),
                     timeline.moments(index, log.get(index).entry().timeMs()));

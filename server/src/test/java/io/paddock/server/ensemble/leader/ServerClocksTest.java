@@ -62,9 +62,9 @@ class ServerClocksTest {
                 2_000,
                 id -> CompletableFuture.completedFuture(OptionalLong.of(id * 16_500L)));
 
-        pair.awaitFirst(Set.of(), 0);
+        assertThat(pair.readUnlessCurrent(Set.of())).isDone();
         assertThat(pair.isConfirmed()).isTrue();
-        pair.awaitFirst(Set.of(2), 0);
+        assertThat(pair.readUnlessCurrent(Set.of(2))).isDone();
         assertThat(pair.isConfirmed()).isFalse();
     }
 
@@ -147,7 +147,7 @@ class ServerClocksTest {
         others.putAll(Map.of(2, 0L, 3, 0L));
         ownAheadMs = HOUR_MS;
 
-        clocks.awaitFirst(Set.of(2, 3), 10_000);
+        assertThat(clocks.readUnlessCurrent(Set.of(2, 3))).isDone();
 
         assertThat(errorMs()).isZero();
     }
