@@ -56,7 +56,10 @@ public final class LaunchMain {
 
     /** Runs the program. */
     public static void main(String[] arguments) {
-        System.exit(run(arguments, System.getenv(), System.out, System.err));
+        int status = run(arguments, System.getenv(), System.out, System.err);
+        System.out.flush();
+        // System.exit asks for a logger, which would start Log4j.
+        Runtime.getRuntime().halt(status);
     }
 
     /** Returns the system properties that a server would get from the variables of this process. */
