@@ -15,7 +15,7 @@ public enum ServerKind {
             "io.paddock.server.Main",
             Pattern.compile(
                     "(paddock-(server|formats|raft|ratis|state-machine)-|rocksdbjni-|caffeine-|jctools-core-"
-                            + "|codemirror-|commons-io-|jackson-core-|js-yaml-|log4j-|netty-(?!tcnative)|slf4j-api-|zookeeper-jute-).*\\.jar")),
+                            + "|codemirror-|commons-io-|jackson-core-|js-yaml-|log4j-|netty-(?!tcnative)|slf4j-(api|jdk)-|zookeeper-jute-).*\\.jar")),
 
     /** Apache ZooKeeper from Maven Central, the reference for correct behaviour. */
     ZOOKEEPER(
