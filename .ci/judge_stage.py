@@ -68,8 +68,12 @@ def version_of(checkout: Path) -> str:
 
 
 def by_artifact(jars: list[Path]) -> dict[str, Path]:
-    """Keeps a classifier, such as linux-x86_64, in the key."""
-    return {re.sub(r"-\d+\.[\w.]+(-SNAPSHOT)?", "", jar.stem): jar
+    """Keeps a classifier, such as linux-x86_64, in the key.
+
+    Jackson 2 and 3 share their names but no package, so both stay.
+    """
+    return {re.sub(r"-\d+\.[\w.]+(-SNAPSHOT)?", "",
+                   jar.stem.replace("jackson-core-2", "jackson2-2")): jar
             for jar in jars}
 
 
