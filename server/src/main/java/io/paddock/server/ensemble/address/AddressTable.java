@@ -153,6 +153,32 @@ public record AddressTable(
                 && lineOf(server).filter(ServerAddress::namesAMachine).isPresent();
     }
 
+    /**
+     * Returns whether this server has left the address in its own log while others have stayed. It may then be a copy, and
+     * its original may serve with them. A line with a private address is no move, which shows once a peer has reached this
+     * start at another one.
+     */
+    public boolean hasMoved(LogMembership ownLog, long incarnation) {
+        Map<Integer, ServerAddress> before = byId(ownLog.servers());
+        before.values().removeIf(address -> !address.namesAMachine());
+        ServerAddress left = before.remove(own.id());
+        return left != null
+                && !isOwn(left)
+                && sightingsHere(incarnation).allMatch(this::isOwn)
+                && before.entrySet().stream().anyMatch(peer -> hasStayed(peer.getKey(), peer.getValue()));
+    }
+
+    private boolean isOwn(ServerAddress address) {
+        return address.equals(
+                own.address().namesAMachine() ? own.address() : own.address().onHostOf(address));
+    }
+
+    private boolean hasStayed(int peer, ServerAddress address) {
+        return address.equals(lines.get(peer))
+                || foundOf(peer).answering().contains(address)
+                || (heard.containsKey(peer) && address.equals(heard.get(peer).own()));
+    }
+
     private Optional<ServerAddress> lineOf(int server) {
         return Optional.ofNullable(lines.get(server));
     }
@@ -245,13 +271,17 @@ public record AddressTable(
 
     /** A server cannot know how others reach it: its line may have {@code 0.0.0.0}, or an address behind a proxy. */
     private Optional<ServerAddress> sightedHere(long incarnation) {
+        return sightingsHere(incarnation)
+                .min(Comparator.comparing((ServerAddress address) -> !address.equals(own.address()))
+                        .thenComparing(address -> !address.equals(logged.get(own.id()))));
+    }
+
+    private Stream<ServerAddress> sightingsHere(long incarnation) {
         return heard.values().stream()
                 .flatMap(announcement ->
                         Stream.ofNullable(announcement.sightings().get(own.id())))
                 .filter(sighting -> sighting.incarnation() == incarnation)
-                .map(Sighting::address)
-                .min(Comparator.comparing((ServerAddress address) -> !address.equals(own.address()))
-                        .thenComparing(address -> !address.equals(logged.get(own.id()))));
+                .map(Sighting::address);
     }
 
     private Optional<Announcement> announcementOf(int peer, long incarnation) {

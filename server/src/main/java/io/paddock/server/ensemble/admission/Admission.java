@@ -6,6 +6,7 @@ import io.paddock.raft.PeerGuard;
 import io.paddock.raft.PeerState;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
+import io.paddock.raft.RaftView;
 import io.paddock.raft.StartMode;
 import io.paddock.server.ensemble.admission.ServerRecord.Condition;
 import io.paddock.server.ensemble.admission.Step.Action;
@@ -119,7 +120,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
 
     private record Running(RaftNode raft, Replica replica) {}
 
-    private record Calls(Probes probes, Contacts contacts) {}
+    private record Calls(PeerNetwork network, Probes probes, Contacts contacts) {}
 
     /**
      * Reads the record without changing it.
@@ -137,7 +138,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     /** Begins to ask the other servers. */
     public void start(PeerNetwork network) {
         Probes probes = new Probes(network, this::nowMs, wakeups::release);
-        calls = Optional.of(new Calls(probes, new Contacts(network, probes)));
+        calls = Optional.of(new Calls(network, probes, new Contacts(network, probes)));
         thread.setDaemon(true);
         thread.start();
     }
@@ -390,14 +391,19 @@ public final class Admission implements PeerGuard, AutoCloseable {
 
     private LocalFacts facts(Optional<RecoveryOrder> order) {
         Optional<Running> parts = running;
+        Optional<RaftView> raft = parts.map(found -> found.raft().view(host::current));
+        boolean hasMoved = raft.isPresent()
+                && calls.filter(open -> open.network().hasMoved(raft.get().membership()))
+                        .isPresent();
         return new LocalFacts(
                 host.settings(),
                 disk,
                 parts.map(found -> found.replica().clusterId()).orElse(disk.clusterId()),
-                parts.map(found -> found.raft().view(host::current)),
+                raft,
                 order,
                 nowMs(),
-                ThreadLocalRandom.current().nextLong());
+                ThreadLocalRandom.current().nextLong(),
+                hasMoved);
     }
 
     private long nowMs() {

@@ -20,6 +20,7 @@ final class AdmissionLog {
     private final Map<Integer, Long> foreign = new TreeMap<>();
     private long phaseSinceMs;
     private boolean hasWarnedOfCut;
+    private boolean hasWarnedOfMove;
     private Optional<Standstill> standstill = Optional.empty();
     private long standstillDueMs;
     private boolean hasLoggedStandstill;
@@ -81,6 +82,14 @@ final class AdmissionLog {
             hasWarnedOfCut = true;
             LOG.warn(
                     "this server elects no leader until all voters answer, because the end that it has cut off its log may have had acknowledged writes; see docs/operate/runbooks/corrupt-files.md");
+        }
+        if (facts.hasMoved()
+                && after.phase() == Phase.ASKING
+                && facts.nowMs() - phaseSinceMs >= QUIET_MS
+                && !hasWarnedOfMove) {
+            hasWarnedOfMove = true;
+            LOG.warn(
+                    "this server has a new address, and waits until so many others confirm it that no quorum is left without them; see docs/operate/change-addresses.md");
         }
         long own = ServerReport.of(after, facts).clusterId();
         for (int peer : step.foreign()) {

@@ -161,15 +161,13 @@ public final class AdmissionRule {
         record = record.edited(draft -> draft.spentAllowances = spent);
     }
 
-    /** A server that has served has caught up with a leader, so later evidence cannot give it more. */
     private void noteLoss() {
-        Optional<Integer> accuser =
-                new Disputes(record, survey).accusers().stream().findFirst();
+        Optional<Integer> accuser = new Disputes(record, survey).witnessOfLoss();
         if (record.condition() == Condition.NEW && own.hasLog()) {
             record = record.with(Condition.OUTDATED, "it has a log but no identity file");
         } else if (record.condition() == Condition.NEW && accuser.isPresent()) {
             record = record.with(Condition.OUTDATED, "server " + accuser.get() + " has seen it in the ensemble before");
-        } else if (record.condition() == Condition.SOUND && accuser.isPresent() && !own.hasServed()) {
+        } else if (record.condition() == Condition.SOUND && accuser.isPresent()) {
             // Wiped servers may have bootstrapped again. Their first entries then only look like those of the ensemble.
             boolean isApart = own.clusterId() == ClusterId.NONE && ClusterId.isFromTheStart(survey.clusterId());
             String reason = "server " + accuser.get() + " has seen a later start of it than its identity file records";
@@ -398,10 +396,22 @@ public final class AdmissionRule {
         if (isLeaderEnough && survey.leader().filter(confirming::contains).isPresent()) {
             return true;
         }
+        if (mayHaveRival(confirming)) {
+            return false;
+        }
         confirming.add(settings.self());
         Quorum ofOwnLog =
                 own.hasLog() || record.isLearning() ? own.membership().quorum() : Quorum.ofMembers(settings.listed());
         return survey.membership().quorum().isMetBy(confirming) || ofOwnLog.isMetBy(confirming);
+    }
+
+    /** A moved server may be a copy. Its original could form a quorum with the servers that have not confirmed the copy. */
+    private boolean mayHaveRival(Set<Integer> confirming) {
+        Quorum quorum = survey.membership().quorum();
+        return facts.hasMoved()
+                && !quorum.meetsEveryQuorum(confirming)
+                && !quorum.isMetBy(Set.of(settings.self()))
+                && !recovery().isLossAllowed();
     }
 
     /** The floor can become unreachable with the server that had it. The rule that set it holds at any later time too. */

@@ -17,6 +17,19 @@ record Disputes(ServerRecord record, Survey survey) {
         return accusers;
     }
 
+    /**
+     * Returns a peer whose evidence this server must accept. One that has served has caught up with a leader, so evidence of
+     * its past cannot give it more. But a start after its own has replaced it, while it was paused or cut off.
+     */
+    Optional<Integer> witnessOfLoss() {
+        ServerReport own = survey.own();
+        long highest = record.counters().highest();
+        return accusers().stream()
+                .filter(peer -> !own.hasServed()
+                        || (!own.isServing() && survey.peers().get(peer).lastSeen() > highest))
+                .findFirst();
+    }
+
     /** Returns the old copies that have done no harm: observers, and servers that serve together with this one. */
     Set<Integer> harmless() {
         Set<Integer> found = servedOldCopies();

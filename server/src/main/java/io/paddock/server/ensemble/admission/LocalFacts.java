@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param order an operator's decision that is not carried out yet
  * @param nowMs the time, in ms since 1970. It must not jump while the server runs
  * @param random for a new cluster ID
+ * @param hasMoved see {@link PeerNetwork#hasMoved}
  */
 public record LocalFacts(
         AdmissionSettings settings,
@@ -23,7 +24,20 @@ public record LocalFacts(
         Optional<RaftView> raft,
         Optional<RecoveryOrder> order,
         long nowMs,
-        long random) {
+        long random,
+        boolean hasMoved) {
+    /** Creates the facts of a server that has not moved. */
+    public LocalFacts(
+            AdmissionSettings settings,
+            Disk disk,
+            long storeClusterId,
+            Optional<RaftView> raft,
+            Optional<RecoveryOrder> order,
+            long nowMs,
+            long random) {
+        this(settings, disk, storeClusterId, raft, order, nowMs, random, false);
+    }
+
     int self() {
         return settings.self();
     }

@@ -20,6 +20,11 @@ public interface PeerNetwork {
         return false;
     }
 
+    /** Returns whether this server has left its address in this membership, while others have stayed at theirs. */
+    default boolean hasMoved(LogMembership ownLog) {
+        return false;
+    }
+
     /** Returns the result of {@link Admission#answer} at a peer. */
     CompletionStage<PeerAnswer> probe(int peer);
 

@@ -141,6 +141,11 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
     }
 
     @Override
+    public boolean hasMoved(LogMembership ownLog) {
+        return book.table().hasMoved(ownLog, admission.incarnation());
+    }
+
+    @Override
     public CompletionStage<PeerAnswer> probe(int peer) {
         return search.probe(peer).whenComplete((answer, failure) -> logRefusal(peer, failure));
     }

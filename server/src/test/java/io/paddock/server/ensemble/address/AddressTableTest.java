@@ -93,6 +93,33 @@ final class AddressTableTest {
         assertThat(search(table, ORIGINAL, Map.of()).toAsk(2, ORIGINAL)).containsExactly(at("zk2"), at("outdated"));
     }
 
+    @Test
+    void aPrivateAddressIsNoMoveOnceAPeerHasReachedThisStartAtAnotherOne() {
+        LogMembership log = LogMembership.of(List.of(SELF, PEER), new LogPosition(1, 1));
+        AddressTable table = table("private", "zk2", false);
+
+        assertThat(table.hasMoved(log, OWN_START)).isTrue();
+        assertThat(table.hearing(2, reachedAt("private")).hasMoved(log, OWN_START))
+                .isTrue();
+        assertThat(table.hearing(2, reachedAt("zk1")).hasMoved(log, OWN_START)).isFalse();
+        assertThat(table("0.0.0.0", "zk2", false).hasMoved(log, OWN_START)).isFalse();
+    }
+
+    @Test
+    void aServerHasMovedAloneIfAPeerAnnouncesItsLoggedAddress() {
+        LogMembership log = LogMembership.of(List.of(SELF, PEER), new LogPosition(1, 1));
+        AddressTable table = table("new", "alias", false);
+
+        assertThat(table.hearing(2, announcing(ORIGINAL, "alias")).hasMoved(log, OWN_START))
+                .isFalse();
+        assertThat(table.hearing(2, announcing(ORIGINAL, "zk2")).hasMoved(log, OWN_START))
+                .isTrue();
+    }
+
+    private static Announcement reachedAt(String host) {
+        return new Announcement(ORIGINAL, at("zk2"), ClientPorts.NONE, Map.of(1, new Sighting(OWN_START, at(host))));
+    }
+
     private static AddressTable table(String ownHost, String peerHost, boolean prefersLines) {
         AddressTable.OwnLine own = new AddressTable.OwnLine(1, at(ownHost), ClientPorts.NONE, prefersLines);
         return AddressTable.of(own, List.of(member(1, ownHost), member(2, peerHost)))

@@ -125,6 +125,25 @@ record ModelAddresses(ModelWorld world) {
         return servers.stream().map(ServerAddress::of).anyMatch(wanted.address()::equals);
     }
 
+    /** Returns whether a running voter has moved without all others, and would be a quorum with those that are down. */
+    boolean mayHaveHiddenOriginal() {
+        return world.shared.drawsMoves
+                && world.servers().stream()
+                        .filter(server ->
+                                server.isUp() && server.logMembership().hasVoter(server.id))
+                        .filter(ModelAddresses::hasLeftOthers)
+                        .anyMatch(moved -> moved.logMembership()
+                                .quorum()
+                                .isMetBy(world.where(server -> server.id == moved.id || !server.isUp())));
+    }
+
+    private static boolean hasLeftOthers(ModelServer server) {
+        List<RaftMember> logged = server.logMembership().servers();
+        return !has(logged, server)
+                && server.settings.listed().stream()
+                        .anyMatch(line -> logged.stream().anyMatch(line::isAtSameAddressesAs));
+    }
+
     /** Checks the membership of an ensemble that has come to rest. */
     void checkLogged(LogMembership members) {
         Oracle.require(

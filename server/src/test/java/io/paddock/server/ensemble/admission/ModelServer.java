@@ -241,7 +241,11 @@ final class ModelServer {
         Optional<RaftView> raft = runsRaft
                 ? Optional.of(new RaftView(term, log.last(), flushed().last(), members, leads, currentWith != 0, 0))
                 : Optional.empty();
-        return new LocalFacts(settings, diskAtStart, store.clusterId(), raft, order, nowMs, random());
+        boolean hasMoved = runsRaft
+                && addresses
+                        .filter(table -> table.hasMoved(members, generation()))
+                        .isPresent();
+        return new LocalFacts(settings, diskAtStart, store.clusterId(), raft, order, nowMs, random(), hasMoved);
     }
 
     ProbeReply replyTo(ModelServer asker, Interner interner) {

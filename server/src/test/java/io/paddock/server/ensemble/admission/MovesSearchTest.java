@@ -89,6 +89,24 @@ final class MovesSearchTest {
                 .hasMessageContaining("a member does not join the service");
     }
 
+    /** Server 3 could be a copy whose original serves with server 1, on the other side of a partition. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMovedServerWaitsWhileItsOriginalCouldHaveAQuorum(boolean isReconfigurable) {
+        Scenario scenario = Scenario.moving("1 2 3", options(isReconfigurable)).write();
+
+        assertThat(scenario.stop(1).then(move(), 3).start(3).servingIds()).isEmpty();
+        assertThat(scenario.start(1).servingIds()).containsExactly(1, 2, 3);
+        assertThat(scenario.stop(1).start(3).servingIds()).containsExactly(2, 3);
+    }
+
+    @Test
+    void aVoterThatIsAQuorumAloneCanMove() {
+        Scenario scenario = Scenario.moving("1 2:observer").write();
+
+        assertThat(scenario.then(move(), 1).start(1).servingIds()).containsExactly(1, 2);
+    }
+
     private static Scenario readded() {
         Scenario removed = Scenario.moving("1 2 3", RECONFIG).reconfig("1 2");
         return removed.then(move(), 3).start(3).reconfig("1 2 3");

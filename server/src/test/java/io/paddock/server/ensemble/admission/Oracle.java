@@ -300,8 +300,10 @@ record Oracle(ModelWorld world) {
         long clusterId = Collections.max(world.acknowledged.keySet());
         Set<Integer> serving = world.where(server -> server.serves() && server.clusterId() == clusterId);
         if (serving.isEmpty()) {
-            checkOutage(clusterId);
-            checkExplained(clusterId);
+            if (!world.addresses().mayHaveHiddenOriginal()) {
+                checkOutage(clusterId);
+                checkExplained(clusterId);
+            }
             return;
         }
         LogMembership members = acknowledged(clusterId).membership();

@@ -177,6 +177,33 @@ final class MovedServersTest {
         }
     }
 
+    /** If it stayed, the others would take it for a service on old data, and yield to it in their next election. */
+    @Test
+    void anOriginalThatWasReplacedDuringAPauseExits() throws Exception {
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, SERVERS);
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings.embedded());
+                LocalEnsemble elsewhere = LocalEnsemble.prepare(settings)) {
+            ServerProcess copy = ensemble.server(SERVERS);
+            ServerProcess original = elsewhere.server(SERVERS);
+            copy.stop();
+            original.putBack(copy.copyData());
+            for (int id = 1; id < SERVERS; id++) {
+                setLine(original, id, addressOf(ensemble, id));
+            }
+            original.start();
+            original.awaitServing(Deadline.in(TIMEOUT));
+            original.pause();
+            copy.start();
+            ensemble.awaitServing();
+
+            original.resume();
+
+            Deadline.in(TIMEOUT).await("the original exits", () -> !original.isAlive());
+            assertThat(original.log()).content().contains("another server with id " + SERVERS + " runs at");
+            assertThatTheOthersOutliveTheLeader(ensemble);
+        }
+    }
+
     /** The log of the previous release keeps the first addresses, and only its servers' own files know of the move. */
     @Test
     @Tag("release")
