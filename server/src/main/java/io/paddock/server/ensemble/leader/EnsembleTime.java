@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -45,6 +47,9 @@ public final class EnsembleTime implements EntryClock {
     /** The last doubt that this server has found in the state. */
     private final AtomicLong knownDoubtMs = new AtomicLong();
 
+    /** The servers that have answered in time since this one last became the leader. */
+    private final Set<Integer> answered = ConcurrentHashMap.newKeySet();
+
     private record Stamp(long timeMs, SteadyTime steady) {}
 
     /**
@@ -72,12 +77,13 @@ public final class EnsembleTime implements EntryClock {
     private CompletionStage<OptionalLong> read(int server) {
         long askedMs = monotonicMs();
         return host.read(server).thenApply(reading -> {
-            if (!host.leads()) {
+            if (!host.leads() && monotonicMs() - askedMs <= SteadyClock.ANSWER_MS_MAX) {
                 steady.hear(
                         reading.steady(),
                         askedMs,
                         host.leader().equals(OptionalInt.of(server)),
                         history().run());
+                answered.add(server);
             }
             return reading.clockMs();
         });
@@ -90,9 +96,10 @@ public final class EnsembleTime implements EntryClock {
         }
         // Without the count of another server, a clock that is ahead would pass for downtime.
         long waitMs = lacksCount() ? SteadyClock.ANSWER_MS_MAX : WAIT_TIMEOUT_MS;
+        answered.clear();
         host.await(clocks.readUnlessCurrent(host.others()), waitMs);
         log.lead(lastMs);
-        steady.lead(term);
+        steady.lead(term, 2 * answered.size() >= host.others().size());
         ledSinceMs = monotonicMs();
     }
 

@@ -10,8 +10,9 @@ import java.util.function.LongSupplier;
  * This server's copy of the ensemble's {@link SteadyTime}. Thread-safe.
  *
  * <p>A monotonic clock starts anew with its machine, so the servers pass the count on. Each takes it from another one,
- * follows the leader's, and continues it when it leads. A jump between two terms thus shows like any other. Only if no
- * server has the count, the leader takes the time since the last entry from the wall clock, and begins a new run.
+ * follows the leader's, and continues it when it leads. A jump between two terms thus shows like any other. A leader
+ * without a count begins a new run. Only if most servers say that they lack it too, it takes the time since the last entry
+ * from the wall clock. Otherwise that time does not count.
  *
  * <p>The monotonic clock of a suspended machine stands, which looks like a jump forwards. Other servers may then be ahead of
  * the leader's count, and would end TTLs early. So such a jump begins a new run too, and the count of an earlier run
@@ -37,6 +38,9 @@ final class SteadyClock {
 
     @GuardedBy("this")
     private long term;
+
+    @GuardedBy("this")
+    private boolean hasHeardMost;
 
     /** Whether this leader has compared its count with the log. */
     @GuardedBy("this")
@@ -75,7 +79,7 @@ final class SteadyClock {
         boolean isBetter = (isFromLeader && reported.run() >= currentRun)
                 ? reported.run() != run
                 : run < currentRun && reported.run() > run;
-        if (isBetter && answeredMs - askedMs <= ANSWER_MS_MAX) {
+        if (isBetter) {
             run = reported.run();
             offsetMs = reported.ms() - answeredMs;
         } else if (reported.run() == run && isFromLeader) {
@@ -83,9 +87,14 @@ final class SteadyClock {
         }
     }
 
-    /** Called when this server becomes the leader. */
-    synchronized void lead(long newTerm) {
+    /**
+     * Called when this server becomes the leader.
+     *
+     * @param haveMostAnswered whether most servers have just reported their counts
+     */
+    synchronized void lead(long newTerm, boolean haveMostAnswered) {
         term = newTerm;
+        hasHeardMost = haveMostAnswered;
         isContinued = false;
     }
 
@@ -116,7 +125,11 @@ final class SteadyClock {
             if (run > 0 && steadyMs - guessedMs > Setback.IGNORED_MS) {
                 onDoubt.run();
             }
-            steadyMs = run == 0 ? guessedMs : Math.min(steadyMs, guessedMs);
+            if (run > 0) {
+                steadyMs = Math.min(steadyMs, guessedMs);
+            } else {
+                steadyMs = (hasHeardMost || !history.isKnown()) ? guessedMs : lastMs - history.skewMs();
+            }
             beginRun(history);
         }
         if (history.isKnown()) {

@@ -352,18 +352,21 @@ final class ClockJumpsTest {
         }
     }
 
-    @Test
-    void aServerThatRebootsWithAWrongClockAndLeadsAtOnceEndsNoTtl() {
+    @ParameterizedTest
+    @ValueSource(longs = {200, 5_000})
+    void aServerThatRebootsWithAWrongClockAndLeadsAtOnceEndsNoTtl(long delayMs) {
         start(3, 9);
         writeTtl("/ttl", 10 * MINUTE_MS);
         Server rebooted = ensemble.leader();
-        ensemble.delayMs = () -> 200;
+        ensemble.delayMs = () -> delayMs;
 
         rebooted.errorMs = HOUR_MS;
         rebooted.start();
         ensemble.elect(rebooted);
 
         assertThat(ensemble.sweep()).isEmpty();
+        ensemble.pass(11 * MINUTE_MS);
+        assertThat(ensemble.sweep()).containsExactly("/ttl");
     }
 
     @Test
