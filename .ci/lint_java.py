@@ -23,7 +23,7 @@ TYPE_NAME = re.compile(rb"[A-Z][A-Za-z0-9]*")
 SUPERTYPES = re.compile(rb"\b(?:extends|implements)\b[^{;]*")
 PACKAGE_INFO = "package-info.java"
 JAVAC_OPTIONS = [
-    "--release", "25", "-encoding", "UTF-8", "-implicit:none", "-Werror",
+    "-encoding", "UTF-8", "-implicit:none", "-Werror",
     # Libraries lack the classes of some annotations, and of optional jars.
     "-Xlint:all,-processing,-classfile,-path",
     # Direct reads need ExtendedOpenOption, whose warning no annotation ends.
