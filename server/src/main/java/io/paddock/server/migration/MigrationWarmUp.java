@@ -1,9 +1,9 @@
 package io.paddock.server.migration;
 
-import io.paddock.server.migration.warmup.EnsembleWarmUp;
-import io.paddock.server.migration.warmup.ServerStarter;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.config.ServerConfig;
+import io.paddock.server.migration.warmup.EnsembleWarmUp;
+import io.paddock.server.migration.warmup.ServerStarter;
 import io.paddock.server.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;

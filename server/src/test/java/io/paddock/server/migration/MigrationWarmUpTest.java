@@ -3,10 +3,10 @@ package io.paddock.server.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.paddock.server.migration.warmup.EnsembleWarmUp;
-import io.paddock.server.migration.warmup.ServerStarter;
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.PaddockStarter;
+import io.paddock.server.migration.warmup.EnsembleWarmUp;
+import io.paddock.server.migration.warmup.ServerStarter;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;

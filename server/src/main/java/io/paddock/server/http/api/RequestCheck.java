@@ -149,7 +149,8 @@ final class RequestCheck {
                     NOT_IMPLEMENTED, Failure.nameOf(ErrorCode.UNIMPLEMENTED), "Transfer-Encoding must be chunked");
         }
         if (!listsOnly("content-encoding", "identity")) {
-            throw MediaTypes.unsupportedType("the server decodes no Content-Encoding; leave it out, and send the bytes to store");
+            throw MediaTypes.unsupportedType(
+                    "the server decodes no Content-Encoding; leave it out, and send the bytes to store");
         }
         String type = MediaTypes.typeOf(request.header("content-type"));
         if (operation.body().equals(ApiOperation.Body.NONE)) {
