@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 final class BuildRatisTest {
 
     private static final String CLASS = "server.impl.RoleInfo";
-    private static final String DIGEST = "0a6b816432bc3b87e215e7546619a3c81e2b0366402d2094049cf37930de84c7";
+    private static final String DIGEST = "0584fc1e0c1d7479b752923a81b8ecdb2a5c28af7f9accc93298b10e9172dc5d";
     private static final String SIGNAL = "util.AwaitForSignal";
     private static final String OPEN_SIGNAL =
-            "open " + SIGNAL + " e8d353dfb28dafd0d1151aaf0a0aff208e0c30eea8236f0051fe080526a1c062";
+            "open " + SIGNAL + " 8e410022ffb1fb9ea6d9debb4ed8415d3e66f0fa379f2e7cc2f379a7a279cf78";
 
     @TempDir
     private Path directory;
