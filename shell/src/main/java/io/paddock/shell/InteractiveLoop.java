@@ -55,6 +55,10 @@ final class InteractiveLoop {
 
     /** Returns the terminal of this process if standard input is one. */
     static Optional<Terminal> terminal() {
+        // JLine would also take a file for a terminal.
+        if (!StandardStreams.areAtTerminal()) {
+            return Optional.empty();
+        }
         JLINE.setLevel(Level.SEVERE);
         try {
             return Optional.of(TerminalBuilder.builder()

@@ -27,6 +27,12 @@ final class StandardStreams {
         return sink(new FileOutputStream(FileDescriptor.err), Path.of("/dev/fd/2"), () -> false);
     }
 
+    /** Returns whether a terminal gives the input, and can show a prompt. */
+    static boolean areAtTerminal() {
+        return isTerminal(Path.of("/dev/fd/0"))
+                && (isTerminal(Path.of("/dev/fd/1")) || isTerminal(Path.of("/dev/fd/2")));
+    }
+
     /** Uses UTF-8 regardless of the locale, because the contents of znodes do not depend on the terminal. */
     private static Sink sink(OutputStream bytes, Path descriptor, BooleanSupplier hasLostReader) {
         return new Sink(new PrintStream(bytes, true, StandardCharsets.UTF_8), isTerminal(descriptor), hasLostReader);
