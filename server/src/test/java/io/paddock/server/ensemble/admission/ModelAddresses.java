@@ -116,7 +116,9 @@ record ModelAddresses(ModelWorld world) {
         boolean isFileOfLog = lines.stream()
                 .anyMatch(line -> !ServerAddress.of(line).raft().isAnyHost()
                         && logged.stream().anyMatch(line::isAtSameAddressesAs));
-        return (server.serves() && other.serves())
+        // A leader needs no incoming connection, so serving with it does not reveal its host.
+        boolean hasFound = server.addresses.orElseThrow().candidates(other.id).contains(other.address());
+        return (server.serves() && other.serves() && hasFound)
                 || has(lines, other)
                 || ((isFileOfLog || server.serves()) && has(logged, other));
     }
