@@ -46,6 +46,16 @@ public interface PeerGuard {
         return true;
     }
 
+    /** Returns the number of this start, which goes with each request. Later starts have higher ones. 0 to send none. */
+    default long incarnation() {
+        return 0;
+    }
+
+    /** Returns the last start of a peer that this server has confirmed, or 0. Nothing from an earlier one counts. */
+    default long startOf(int peer) {
+        return 0;
+    }
+
     /** Called for each request that shows that the leader's log lacks an entry which this non-voter has applied. */
     default void contradicted(LogPosition applied) {}
 

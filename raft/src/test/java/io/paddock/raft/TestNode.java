@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -18,6 +20,7 @@ public final class TestNode implements PeerGuard, AutoCloseable {
     private final CheckpointSource source;
     private final List<String> halts = new CopyOnWriteArrayList<>();
     private final List<LogPosition> contradicted = new CopyOnWriteArrayList<>();
+    private final Map<Integer, Long> starts = new ConcurrentHashMap<>();
     private ListState state = new ListState();
     private SnapshotFiles snapshots;
     private RaftNode raft;
@@ -68,6 +71,21 @@ public final class TestNode implements PeerGuard, AutoCloseable {
     @Override
     public boolean mayVoteFor(int candidate, LogPosition last) {
         return !last.isBefore(floor);
+    }
+
+    @Override
+    public long incarnation() {
+        return startOf(id());
+    }
+
+    @Override
+    public long startOf(int server) {
+        return starts.getOrDefault(server, 0L);
+    }
+
+    /** Sets the incarnation of this server, or the one that it has confirmed of a peer. */
+    void setStartOf(int server, long incarnation) {
+        starts.put(server, incarnation);
     }
 
     @Override

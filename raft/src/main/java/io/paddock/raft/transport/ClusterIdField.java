@@ -31,6 +31,11 @@ final class ClusterIdField {
                 .array();
     }
 
+    /** Returns the bytes that the field takes at the beginning of this body. */
+    static int lengthIn(byte[] body) {
+        return in(body).isPresent() ? BYTES : 0;
+    }
+
     /** Returns the cluster ID in the body of a request, unless the sender has put none there. */
     static OptionalLong in(byte[] body) {
         return body.length >= BYTES && body[0] == TAG_LOW && body[1] == TAG_HIGH

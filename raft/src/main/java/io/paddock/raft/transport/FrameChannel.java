@@ -79,22 +79,21 @@ final class FrameChannel implements Closeable {
 
     /** Sends a message. Blocks until the network accepts it. */
     void send(Frame.Kind kind, long callId, MessageLite message) throws IOException {
-        send(kind, callId, -1, message);
+        send(kind, callId, Frame.NO_BODY, message);
     }
 
-    /** Sends a request with the cluster ID of this server, unless that is negative. */
-    void send(Frame.Kind kind, long callId, long clusterId, MessageLite message) throws IOException {
-        byte[] field = ClusterIdField.ifAny(clusterId);
+    /** Sends a request that begins with encoded fields of Paddock's own. */
+    void send(Frame.Kind kind, long callId, byte[] fields, MessageLite message) throws IOException {
         int length = message.getSerializedSize();
         if (length <= COPIED_BYTES_MAX) {
-            byte[] body = Arrays.copyOf(field, field.length + length);
-            message.writeTo(CodedOutputStream.newInstance(body, field.length, length));
+            byte[] body = Arrays.copyOf(fields, fields.length + length);
+            message.writeTo(CodedOutputStream.newInstance(body, fields.length, length));
             send(kind, callId, body);
             return;
         }
         synchronized (sending) {
-            begin(kind, callId, field.length + length, sent.of(kind.code(), callId, field, message));
-            out.writeRawBytes(field);
+            begin(kind, callId, fields.length + length, sent.of(kind.code(), callId, fields, message));
+            out.writeRawBytes(fields);
             message.writeTo(out);
             out.flush();
             checks.lazySet(NOT_SENDING);

@@ -10,14 +10,15 @@ import io.paddock.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import io.paddock.ratis.protocol.RaftPeerId;
 import io.paddock.ratis.thirdparty.com.google.protobuf.Parser;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Decodes the requests of other servers. Each method throws if the {@link PeerGuard} refuses the request, or if it is meant for another server than {@code self}. */
+/** Decodes the requests of other servers. Each method throws if the {@link PeerGuard} refuses the request, if it is meant for another server than {@code self}, or if one of its {@link Starts} has been replaced. */
 record GuardedRequests(RaftPeerId self, PeerGuard guard) {
 
     AppendEntriesRequestProto append(Frame frame) throws IOException {
         AppendEntriesRequestProto request = decode(AppendEntriesRequestProto.parser(), frame);
-        checkLeader(sender(request.getServerRequest()));
+        checkLeader(sender(request.getServerRequest(), frame));
         checkClusterId(frame);
         return request;
     }
@@ -31,7 +32,7 @@ record GuardedRequests(RaftPeerId self, PeerGuard guard) {
 
     InstallSnapshotRequestProto offer(Frame frame) throws IOException {
         InstallSnapshotRequestProto request = decode(InstallSnapshotRequestProto.parser(), frame);
-        checkLeader(sender(request.getServerRequest()));
+        checkLeader(sender(request.getServerRequest(), frame));
         checkClusterId(frame);
         return request;
     }
@@ -43,7 +44,7 @@ record GuardedRequests(RaftPeerId self, PeerGuard guard) {
                         request.getCandidateLastEntry().getTerm(),
                         request.getCandidateLastEntry().getIndex())
                 : LogPosition.START;
-        if (!guard.mayVoteFor(sender(request.getServerRequest()), last)) {
+        if (!guard.mayVoteFor(sender(request.getServerRequest(), frame), last)) {
             throw new IOException(
                     "this server does not vote until other servers have confirmed that it has not lost data");
         }
@@ -53,7 +54,7 @@ record GuardedRequests(RaftPeerId self, PeerGuard guard) {
 
     StartLeaderElectionRequestProto transfer(Frame frame) throws IOException {
         StartLeaderElectionRequestProto request = decode(StartLeaderElectionRequestProto.parser(), frame);
-        if (!guard.mayAskForVote(sender(request.getServerRequest()))) {
+        if (!guard.mayAskForVote(sender(request.getServerRequest(), frame))) {
             throw new IOException("this server does not stand for election yet");
         }
         checkClusterId(frame);
@@ -75,17 +76,31 @@ record GuardedRequests(RaftPeerId self, PeerGuard guard) {
 
     private static <T> T decode(Parser<T> parser, Frame frame) throws IOException {
         byte[] body = frame.body();
-        int skipped = ClusterIdField.in(body).isPresent() ? ClusterIdField.BYTES : 0;
+        int skipped = ClusterIdField.lengthIn(body) + (Starts.in(body).isPresent() ? Starts.BYTES : 0);
         return parser.parseFrom(body, skipped, body.length - skipped);
     }
 
     /** This server may have the earlier address of another member. The sender would then count its answer twice. */
-    private int sender(RaftRpcRequestProto request) throws IOException {
+    private int sender(RaftRpcRequestProto request, Frame frame) throws IOException {
         if (!request.getReplyId().equals(self.toByteString())) {
             throw new IOException("this is server " + self + ", not server "
                     + request.getReplyId().toStringUtf8());
         }
-        return supported(Integer.parseInt(request.getRequestorId().toStringUtf8()));
+        int sender = supported(Integer.parseInt(request.getRequestorId().toStringUtf8()));
+        Optional<Starts> starts = Starts.in(frame.body());
+        if (starts.isPresent()) {
+            checkStarts(sender, starts.get());
+        }
+        return sender;
+    }
+
+    private void checkStarts(int sender, Starts starts) throws IOException {
+        if (starts.sender() < guard.startOf(sender)) {
+            throw new IOException("server " + self + " has confirmed a later start of server " + sender);
+        }
+        if (guard.incarnation() < starts.addressee()) {
+            throw new IOException("server " + sender + " has confirmed a later start of server " + self);
+        }
     }
 
     private int supported(int sender) throws IOException {

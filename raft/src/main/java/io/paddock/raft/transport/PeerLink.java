@@ -56,6 +56,7 @@ public final class PeerLink implements Closeable {
     private volatile boolean isClosed;
     private volatile boolean isRefused;
     private volatile LongSupplier clusterId = PeerGuard.OPEN::clusterId;
+    private volatile Supplier<Starts> starts = () -> Starts.NONE;
     private volatile BooleanSupplier isOutdated = () -> false;
     private volatile Consumer<Receipt> receiptListener = receipt -> {};
     private volatile Consumer<ReadIndex.Question> readListener = question -> {};
@@ -109,6 +110,15 @@ public final class PeerLink implements Closeable {
     /** From now on, each request carries this cluster ID. Returns this link. */
     PeerLink sending(LongSupplier ownClusterId) {
         clusterId = ownClusterId;
+        return this;
+    }
+
+    /**
+     * From now on, each request carries these starts, and its answer is lost if the addressee has another one by then.
+     * Returns this link.
+     */
+    PeerLink between(Supplier<Starts> currentStarts) {
+        starts = currentStarts;
         return this;
     }
 
@@ -270,7 +280,7 @@ public final class PeerLink implements Closeable {
     }
 
     /** A question that waits for its answer. */
-    private record Waiting(Answer answer, long sinceNanos) {}
+    private record Waiting(Answer answer, long sinceNanos, long addressee) {}
 
     /** One connection of the link. */
     private final class Connection {
@@ -294,9 +304,10 @@ public final class PeerLink implements Closeable {
 
         void send(Frame.Kind kind, MessageLite question, Answer answer) throws IOException {
             long callId = callIds.incrementAndGet();
-            waiting.put(callId, new Waiting(answer, System.nanoTime()));
+            Starts sent = starts.get();
+            waiting.put(callId, new Waiting(answer, System.nanoTime(), sent.addressee()));
             try {
-                channel.send(kind, callId, clusterId.getAsLong(), question);
+                channel.send(kind, callId, fields(sent), question);
             } catch (IOException broken) {
                 boolean isMine = waiting.remove(callId) != null;
                 end(broken);
@@ -313,11 +324,15 @@ public final class PeerLink implements Closeable {
 
         void sendOneWay(Frame.Kind kind, MessageLite message) throws IOException {
             try {
-                channel.send(kind, Frame.NO_ANSWER, clusterId.getAsLong(), message);
+                channel.send(kind, Frame.NO_ANSWER, fields(starts.get()), message);
             } catch (IOException broken) {
                 end(broken);
                 throw broken;
             }
+        }
+
+        private byte[] fields(Starts sent) {
+            return sent.after(ClusterIdField.ifAny(clusterId.getAsLong()));
         }
 
         private void read() {
@@ -357,6 +372,8 @@ public final class PeerLink implements Closeable {
             }
             if (frame.kind() == Frame.Kind.FAILED) {
                 question.answer().lost(new IOException(name + ": " + new String(frame.body(), StandardCharsets.UTF_8)));
+            } else if (question.addressee() < starts.get().addressee()) {
+                question.answer().lost(new IOException(name + " has started again since the request"));
             } else {
                 question.answer().arrived(frame.kind(), frame.body());
             }

@@ -118,6 +118,8 @@ public final class SocketRpc implements RaftServerRpc {
         int id = Integer.parseInt(peer.toString());
         return new PeerLink(peer.toString(), () -> currentAddress(peer), sockets, answerMs, bodyBytesMax)
                 .sending(() -> handlers.guard().clusterId())
+                .between(() -> new Starts(
+                        handlers.guard().incarnation(), handlers.guard().startOf(id)))
                 .refusingWhile(() -> handlers.guard().isOutdated(id));
     }
 

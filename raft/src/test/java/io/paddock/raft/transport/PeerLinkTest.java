@@ -16,10 +16,13 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -200,6 +203,40 @@ class PeerLinkTest {
 
         DataInputStream in = new DataInputStream(accept().getInputStream());
         assertThat(in.readNBytes(PlayedFrames.readLength(in))[0]).isEqualTo(Frame.Kind.VOTE.code());
+    }
+
+    @Test
+    void anAnswerIsLostIfALaterStartWasConfirmedSinceItsRequest() throws IOException {
+        AtomicLong confirmed = new AtomicLong(10);
+        link.between(() -> new Starts(1, confirmed.get()));
+        Heard before = new Heard();
+        Heard after = new Heard();
+        ask(Frame.Kind.APPEND, QUESTION, before);
+        confirmed.set(20);
+        ask(Frame.Kind.APPEND, QUESTION, after);
+
+        DataOutputStream out = new DataOutputStream(accept().getOutputStream());
+        answer(out, Frame.Kind.APPEND, 1, "one");
+        answer(out, Frame.Kind.APPEND, 2, "two");
+
+        Wait.until("the second answer", () -> !after.answers.isEmpty());
+        assertThat(before.answers).isEmpty();
+        assertThat(before.losses).hasSize(1);
+    }
+
+    @Test
+    void theStartsFollowTheClusterIdAsAFieldThatEarlierReleasesSkip() throws IOException {
+        link.sending(() -> 5).between(() -> new Starts(0x0102, 0x0304));
+
+        ask(Frame.Kind.VOTE, QUESTION, new Heard());
+
+        DataInputStream in = new DataInputStream(accept().getInputStream());
+        byte[] frame = in.readNBytes(PlayedFrames.readLength(in));
+        byte[] body = Arrays.copyOfRange(frame, Frame.HEADER_BYTES, frame.length);
+        assertThat(HexFormat.of().formatHex(body))
+                .isEqualTo("c13e0500000000000000" + "d23e1002010000000000000403000000000000" + "08031007");
+        assertThat(Starts.in(body)).contains(new Starts(0x0102, 0x0304));
+        assertThat(TermIndexProto.parseFrom(body).getIndex()).isEqualTo(QUESTION.getIndex());
     }
 
     @Test

@@ -198,6 +198,14 @@ public final class PlayedPeer implements AutoCloseable {
         }
     }
 
+    /** From now on, requests come from this start, which has confirmed that one of the real server. */
+    public PlayedPeer as(long incarnation, long confirmed) {
+        Starts starts = new Starts(incarnation, confirmed);
+        log.between(() -> starts);
+        votes.between(() -> starts);
+        return this;
+    }
+
     /** How often the real server has connected. */
     public int connections() {
         return connections.get();

@@ -52,6 +52,7 @@ public final class UnsafeAdmission {
                         0,
                         reply.hasConfirmed(),
                         reply.isRolledBack(),
+                        reply.isReplaced(),
                         reply.isAllowanceSpent(),
                         reply.roster())
                 : reply;

@@ -468,11 +468,13 @@ public final class Admission implements PeerGuard, AutoCloseable {
     }
 
     /** Returns the incarnation of this start. It does not change once Raft may start. */
+    @Override
     public long incarnation() {
         return state.record().counters().incarnation();
     }
 
     /** Returns the last incarnation of a peer that this server has confirmed, or 0. For this server, returns its own. */
+    @Override
     public long startOf(int server) {
         return server == file.server()
                 ? incarnation()

@@ -30,10 +30,14 @@ record Disputes(ServerRecord record, Survey survey) {
                 .findFirst();
     }
 
-    /** Returns the old copies that have done no harm: observers, and servers that serve together with this one. */
+    /**
+     * Returns the old copies that have done no harm: observers, and servers that serve together with this one. A replaced
+     * start only seems to do that, in the moment after a pause.
+     */
     Set<Integer> harmless() {
         Set<Integer> found = servedOldCopies();
-        found.removeIf(peer -> isVoter(peer) && !servesWith(survey.report(peer)));
+        found.removeIf(
+                peer -> isVoter(peer) && (survey.peers().get(peer).isReplaced() || !servesWith(survey.report(peer))));
         return found;
     }
 

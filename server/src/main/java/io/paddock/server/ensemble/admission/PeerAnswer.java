@@ -60,6 +60,7 @@ public record PeerAnswer(
                 lastSeen,
                 lastSeen >= before.incarnation(),
                 announced < before.seenOf(peer),
+                incarnation < before.starts().getOrDefault(peer, 0L),
                 isAllowanceSpent,
                 roster);
     }

@@ -18,7 +18,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.paddock.server.ensemble.admission.AdmissionSettings.Option;
 import io.paddock.server.ensemble.admission.ModelWorld.Sabotage;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +101,23 @@ final class MovesSearchTest {
         assertThat(scenario.stop(1).then(move(), 3).start(3).servingIds()).isEmpty();
         assertThat(scenario.start(1).servingIds()).containsExactly(1, 2, 3);
         assertThat(scenario.stop(1).start(3).servingIds()).containsExactly(2, 3);
+    }
+
+    /** After its pause, the original still takes itself for a follower of the current leader. */
+    @Test
+    void aServerDoesNotReturnToAnOriginalThatSeemsToServe() {
+        Scenario scenario = Scenario.moving("1 2 3").write();
+        ModelServer witness = scenario.server(2);
+        ModelServer original = scenario.server(3);
+        long copy = original.nowMs() + ModelServer.START_MS;
+        ServerRecord record = witness.stored.with(witness.stored.counters().withStartOf(3, copy));
+        ProbeReply reply = PeerAnswer.of(original.state, original.facts(Optional.empty(), copy), 2)
+                .replyOf(3, record.counters());
+
+        Step step = AdmissionRule.next(
+                witness.state.with(record), witness.facts(Optional.empty(), copy), Map.of(3, reply), Set.of());
+
+        assertThat(step.state().record().counters().starts()).containsEntry(3, copy);
     }
 
     @Test
