@@ -68,6 +68,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private volatile Optional<String> damage = Optional.empty();
     private volatile Optional<Standstill> standstill = Optional.empty();
     private volatile String progress = "";
+    private volatile boolean hasMoved;
     private volatile boolean hasEnded;
     private volatile OptionalLong writingSinceMs = OptionalLong.empty();
     private ServerRecord stored;
@@ -272,6 +273,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
                         "the ensemble cannot continue from this server, because its store is corrupt; run 'paddock recover' on another one, or restore a backup");
                 return 0;
             }
+            hasMoved = facts.hasMoved();
             commit(step.state());
             log.stepped(before, step, facts, results.replies());
             if (step.action() == Action.RESTART) {
@@ -392,7 +394,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
     private LocalFacts facts(Optional<RecoveryOrder> order) {
         Optional<Running> parts = running;
         Optional<RaftView> raft = parts.map(found -> found.raft().view(host::current));
-        boolean hasMoved = raft.isPresent()
+        boolean isElsewhere = raft.isPresent()
                 && calls.filter(open -> open.network().hasMoved(raft.get().membership()))
                         .isPresent();
         return new LocalFacts(
@@ -403,7 +405,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
                 order,
                 nowMs(),
                 ThreadLocalRandom.current().nextLong(),
-                hasMoved);
+                isElsewhere);
     }
 
     private long nowMs() {
@@ -531,9 +533,9 @@ public final class Admission implements PeerGuard, AutoCloseable {
         damage = found;
     }
 
-    /** Returns a sentence about what is wrong with this server's files, or an empty string. Does not block. */
+    /** Returns a sentence about what is wrong with this server's files or address, or an empty string. Does not block. */
     public String trouble() {
-        String trouble = Trouble.of(state, damage, progress);
+        String trouble = Trouble.of(state, damage, progress, hasMoved);
         return trouble.isEmpty() ? "" : "Server " + file.server() + " " + trouble + ".";
     }
 

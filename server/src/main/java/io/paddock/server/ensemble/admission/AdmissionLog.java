@@ -77,6 +77,7 @@ final class AdmissionLog {
             waits(after.phase());
         }
         if (after.electable().filter(Set::isEmpty).isPresent()
+                && !facts.hasMoved()
                 && facts.nowMs() - phaseSinceMs >= QUIET_MS
                 && !hasWarnedOfCut) {
             hasWarnedOfCut = true;
@@ -84,7 +85,7 @@ final class AdmissionLog {
                     "this server elects no leader until all voters answer, because the end that it has cut off its log may have had acknowledged writes; see docs/operate/runbooks/corrupt-files.md");
         }
         if (facts.hasMoved()
-                && after.phase() == Phase.ASKING
+                && after.waitsForPeers()
                 && facts.nowMs() - phaseSinceMs >= QUIET_MS
                 && !hasWarnedOfMove) {
             hasWarnedOfMove = true;

@@ -405,12 +405,14 @@ public final class AdmissionRule {
         return survey.membership().quorum().isMetBy(confirming) || ofOwnLog.isMetBy(confirming);
     }
 
-    /** A moved server may be a copy. Its original could form a quorum with the servers that have not confirmed the copy. */
+    /** The original of a copy could form a quorum with the servers that have not confirmed the copy. */
     private boolean mayHaveRival(Set<Integer> confirming) {
-        Quorum quorum = survey.membership().quorum();
+        return mayBeCopy() && !survey.membership().quorum().meetsEveryQuorum(confirming);
+    }
+
+    private boolean mayBeCopy() {
         return facts.hasMoved()
-                && !quorum.meetsEveryQuorum(confirming)
-                && !quorum.isMetBy(Set.of(settings.self()))
+                && !survey.membership().quorum().isMetBy(Set.of(settings.self()))
                 && !recovery().isLossAllowed();
     }
 
@@ -464,8 +466,7 @@ public final class AdmissionRule {
             }
         }
         Set<Integer> sponsors = phase == Phase.LEARNING ? recovery().sponsors() : Set.of();
-        Optional<Set<Integer>> electable =
-                facts.raft().map(RaftView::cutTerm).filter(term -> term > 0).map(recovery()::electableAfterCut);
+        Optional<Set<Integer>> electable = termInDoubt().map(recovery()::electableAfterCut);
         AdmissionState state = new AdmissionState(
                 record.with(counters), phase, trusted, sponsors, electable, true, own.hasServed(), 0);
         return new Step(
@@ -475,6 +476,17 @@ public final class AdmissionRule {
                 survey.membership(),
                 survey.foreign().keySet(),
                 "");
+    }
+
+    /**
+     * Returns the last term whose committed entries this log may lack. A copy is like a cut log until it has caught up: a
+     * paused leader can still flush and commit the entries that it has sent.
+     */
+    private Optional<Long> termInDoubt() {
+        boolean hasCaughtUp = own.hasServed() || facts.isCurrent();
+        return mayBeCopy() && !hasCaughtUp && survey.membership().hasVoter(settings.self())
+                ? Optional.of(own.term())
+                : facts.raft().map(RaftView::cutTerm).filter(term -> term > 0);
     }
 
     /** A server without an ID may still bootstrap another ensemble, and must not take this one's numbers there. */

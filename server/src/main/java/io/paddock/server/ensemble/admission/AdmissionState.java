@@ -11,7 +11,7 @@ import java.util.Set;
  * @param phase how far the server takes part
  * @param trusted the peers that have confirmed this start, and whose own data is not in doubt
  * @param sponsors the peers that get the vote of a learner although their logs end before its floor
- * @param electable after a cut of its log, the only servers that it may help to elect
+ * @param electable after a cut of its log or a move, the only servers that it may help to elect
  * @param runsRaft whether an earlier step has let Raft start
  * @param hasServed whether the server has served since its start
  * @param bootstrapAtMs when a new server stops waiting for the remaining ones, or 0 while too few have answered
@@ -73,6 +73,11 @@ public record AdmissionState(
     /** Returns whether the server may start an election. */
     public boolean mayCampaign() {
         return phase == Phase.MEMBER && isElectable(SELF);
+    }
+
+    /** Returns whether the server waits for answers before it takes part in an election. */
+    boolean waitsForPeers() {
+        return phase == Phase.ASKING || electable.filter(Set::isEmpty).isPresent();
     }
 
     private boolean isElectable(int server) {

@@ -4,9 +4,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Describes for operators what is wrong with the files of a server. Anybody may read that, so it names no directories. */
+/** Describes for operators what is wrong with the files or the address of a server. Anybody may read that, so it names no directories. */
 public final class Trouble {
     private static final String CATCHES_UP = "is catching up: ";
+    private static final String MOVED = "has a new address, and waits for the other voters to confirm it";
+
+    private static final String MOVED_REMEDY =
+            "Start the other voters, or correct its `server.N` line. See docs/operate/change-addresses.md.";
     private static final String REMEDY =
             "Start all voters, and save a backup while you can. If this lasts, follow docs/operate/runbooks/corrupt-files.md.";
 
@@ -17,6 +21,9 @@ public final class Trouble {
 
     /** Returns what to do about a description. */
     public static String remedy(String description) {
+        if (description.contains(MOVED)) {
+            return MOVED_REMEDY;
+        }
         return description.contains(CATCHES_UP) ? "Keep the other servers running until it has caught up." : REMEDY;
     }
 
@@ -25,15 +32,19 @@ public final class Trouble {
      *
      * @param damage the corruption that a check has found since the start
      * @param progress how far a snapshot has come, or empty
+     * @param hasMoved see {@link LocalFacts#hasMoved}
      */
-    static String of(AdmissionState state, Optional<String> damage, String progress) {
+    static String of(AdmissionState state, Optional<String> damage, String progress, boolean hasMoved) {
         if (state.phase() == Phase.WAITING && state.record().condition() != ServerRecord.Condition.NEW) {
             return "has lost data: " + shown(AdmissionRule.lossOf(state.record()));
         }
         if (state.phase() == Phase.FENCED) {
             return "";
         }
-        if (state.electable().filter(Set::isEmpty).isPresent()) {
+        if (hasMoved && state.waitsForPeers() && damage.isEmpty() && progress.isEmpty()) {
+            return MOVED;
+        }
+        if (!hasMoved && state.electable().filter(Set::isEmpty).isPresent()) {
             return "has cut an unreadable end off its newest file log_*, and elects no leader until all voters answer with their logs";
         }
         String catchingUp = progress.isEmpty() ? "" : CATCHES_UP + progress;

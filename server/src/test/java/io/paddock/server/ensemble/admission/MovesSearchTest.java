@@ -3,7 +3,9 @@ package io.paddock.server.ensemble.admission;
 import static io.paddock.server.ensemble.admission.AdmissionSettings.Option.RECONFIG;
 import static io.paddock.server.ensemble.admission.Event.crash;
 import static io.paddock.server.ensemble.admission.Event.election;
+import static io.paddock.server.ensemble.admission.Event.partialCatchUp;
 import static io.paddock.server.ensemble.admission.Event.reconfig;
+import static io.paddock.server.ensemble.admission.Event.stall;
 import static io.paddock.server.ensemble.admission.Event.wipe;
 import static io.paddock.server.ensemble.admission.Event.write;
 import static io.paddock.server.ensemble.admission.Moves.anyHost;
@@ -118,6 +120,20 @@ final class MovesSearchTest {
                 witness.state.with(record), witness.facts(Optional.empty(), copy), Map.of(3, reply), Set.of());
 
         assertThat(step.state().record().counters().starts()).containsEntry(3, copy);
+    }
+
+    /** The original has sent an entry to server 2, and can still flush and commit it after its pause. */
+    @Test
+    void theCopyOfALeaderElectsNobodyWhoLacksWhatItsOriginalHasSent() {
+        Scenario scenario = Scenario.moving("1 2 3").write();
+        scenario.then(stall(), 1).then(write(), 1).then(partialCatchUp(), 2);
+
+        scenario.then(move(), 1).admit(1).ask(2, 3, 1, 2, 3, 1);
+
+        AdmissionState copy = scenario.server(1).state;
+        assertThat(copy.mayVoteFor(2, scenario.server(2).log.last())).isTrue();
+        assertThat(copy.mayVoteFor(3, scenario.server(3).log.last())).isFalse();
+        assertThat(scenario.settle().servingIds()).containsExactly(1, 2, 3);
     }
 
     @Test

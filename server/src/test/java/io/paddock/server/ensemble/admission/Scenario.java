@@ -125,6 +125,12 @@ final class Scenario {
         return this;
     }
 
+    /** Lets these servers make one round each, while nothing else happens. */
+    Scenario ask(int... ids) {
+        Arrays.stream(ids).forEach(id -> world.driver(id).ask());
+        return this;
+    }
+
     Scenario stop(int... ids) {
         return then(Event.crash(), ids);
     }
