@@ -84,13 +84,10 @@ final class AdmissionLog {
             LOG.warn(
                     "this server elects no leader until all voters answer, because the end that it has cut off its log may have had acknowledged writes; see docs/operate/runbooks/corrupt-files.md");
         }
-        if (facts.hasMoved()
-                && after.waitsForPeers()
-                && facts.nowMs() - phaseSinceMs >= QUIET_MS
-                && !hasWarnedOfMove) {
+        if (facts.hasMoved() && after.waitsForPeers() && facts.nowMs() - phaseSinceMs >= QUIET_MS && !hasWarnedOfMove) {
             hasWarnedOfMove = true;
             LOG.warn(
-                    "this server has a new address, and waits until so many others confirm it that no quorum is left without them; see docs/operate/change-addresses.md");
+                    "this server has a new address, and waits until all other voters have confirmed it; see docs/operate/change-addresses.md");
         }
         long own = ServerReport.of(after, facts).clusterId();
         for (int peer : step.foreign()) {

@@ -405,9 +405,11 @@ public final class AdmissionRule {
         return survey.membership().quorum().isMetBy(confirming) || ofOwnLog.isMetBy(confirming);
     }
 
-    /** The original of a copy could form a quorum with the servers that have not confirmed the copy. */
+    /** Any voter that has not confirmed a copy could count the original, in a quorum with voters that have. */
     private boolean mayHaveRival(Set<Integer> confirming) {
-        return mayBeCopy() && !survey.membership().quorum().meetsEveryQuorum(confirming);
+        return mayBeCopy()
+                && survey.membership().quorum().voters().stream()
+                        .anyMatch(voter -> voter != settings.self() && !confirming.contains(voter));
     }
 
     private boolean mayBeCopy() {

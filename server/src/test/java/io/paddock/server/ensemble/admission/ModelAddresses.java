@@ -139,6 +139,15 @@ record ModelAddresses(ModelWorld world) {
                                 .isMetBy(world.where(server -> server.id == moved.id || !server.isUp())));
     }
 
+    /** Returns whether a voter has moved without all others, and one that could count its original is down. */
+    boolean waitsForVoter(ModelServer server) {
+        Set<Integer> voters = server.logMembership().quorum().voters();
+        return world.shared.drawsMoves
+                && voters.contains(server.id)
+                && hasLeftOthers(server)
+                && !world.where(ModelServer::isUp).containsAll(voters);
+    }
+
     private static boolean hasLeftOthers(ModelServer server) {
         List<RaftMember> logged = server.logMembership().servers();
         return !has(logged, server)

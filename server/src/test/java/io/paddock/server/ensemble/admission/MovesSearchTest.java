@@ -136,6 +136,15 @@ final class MovesSearchTest {
         assertThat(scenario.settle().servingIds()).containsExactly(1, 2, 3);
     }
 
+    /** Server 1 knows nothing of the copy. It could form a quorum with the original and 2, next to that of 3, 4 and the copy. */
+    @Test
+    void aMovedServerWaitsForEachVoterThatCouldCountItsOriginal() {
+        Scenario scenario = Scenario.moving("1 2 3 4 5").write();
+
+        assertThat(scenario.stop(1).then(move(), 5).start(5).servingIds()).containsExactly(2, 3, 4);
+        assertThat(scenario.start(1).servingIds()).containsExactly(1, 2, 3, 4, 5);
+    }
+
     @Test
     void aVoterThatIsAQuorumAloneCanMove() {
         Scenario scenario = Scenario.moving("1 2:observer").write();

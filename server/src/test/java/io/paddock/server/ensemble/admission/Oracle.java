@@ -310,6 +310,7 @@ record Oracle(ModelWorld world) {
         world.addresses().checkLogged(members);
         for (ModelServer server : world.servers()) {
             boolean isExcused = ClusterId.differ(server.clusterId(), clusterId)
+                    || world.addresses().waitsForVoter(server)
                     || (server.state.phase() == Phase.FENCED && isAheadOfRollback(server));
             require(
                     !server.isUp() || !members.includes(server.id) || server.serves() || isExcused,
