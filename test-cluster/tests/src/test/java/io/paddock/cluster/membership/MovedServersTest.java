@@ -147,6 +147,34 @@ final class MovedServersTest {
         }
     }
 
+    @Test
+    void aMovedServerSaysThatItWaitsForTheOtherVoters() throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.start(
+                EnsembleSettings.of(ServerKind.PADDOCK, SERVERS).embedded())) {
+            ServerProcess moving = ensemble.server(SERVERS);
+            ensemble.server(1).stop();
+            moving.stop();
+            setLine(moving, SERVERS, freeAddress() + ":participant;" + moving.connectString());
+
+            moving.start();
+
+            Deadline.in(TIMEOUT)
+                    .await(
+                            "the moved server names its wait",
+                            () -> waitOf(moving).contains("Server 3 has a new address"));
+            ensemble.server(1).start();
+            ensemble.awaitServing();
+        }
+    }
+
+    private static String waitOf(ServerProcess server) {
+        try {
+            return server.words().answer("wait");
+        } catch (IOException notListeningYet) {
+            return notListeningYet.toString();
+        }
+    }
+
     /** The copy has a line of its own, and one of the other servers has that line too. */
     @Test
     void aCopyOfADataDirectoryDoesNotDisplaceItsRunningOriginal() throws Exception {
