@@ -25,6 +25,7 @@ public final class ControlCodec {
     private static final int SETBACK = Integer.MAX_VALUE - 12;
     private static final int SETBACK_RETURN = Integer.MAX_VALUE - 13;
     private static final int CLOCK_DOUBT = Integer.MAX_VALUE - 14;
+    private static final int SUSPENSION = Integer.MAX_VALUE - 15;
     private static final int CLUSTER_ID = Integer.MAX_VALUE - 16;
     /** The first of the descending origins under which the state keeps the {@link ClockHistory}. */
     private static final int CLOCK_HISTORY = Integer.MAX_VALUE - 1000;
@@ -60,6 +61,7 @@ public final class ControlCodec {
             case ControlRecord.SetClusterId cluster -> batch(CLUSTER_ID, cluster.id(), 1);
             case ControlRecord.Purge purge -> batch(PURGE, purge.number(), 1);
             case ControlRecord.ClockDoubt doubt -> batch(CLOCK_DOUBT, doubt.untilMs(), 1);
+            case ControlRecord.Suspension suspension -> batch(SUSPENSION, suspension.ms(), 1);
             case ControlRecord.RestoreUpload restore -> batch(RESTORE, restore.upload(), 1);
             case ControlRecord.RestoreVerified restore -> batch(VERIFIED_RESTORE, restore.version(), 1);
             case ControlRecord.RejectUpload rejected -> batch(RESTORE_OUTCOME, rejected.upload(), 1);
@@ -96,6 +98,16 @@ public final class ControlCodec {
     /** Returns whether an entry has a {@link ControlRecord.ClockDoubt}. */
     public static boolean hasClockDoubt(Entry entry) {
         return has(entry, CLOCK_DOUBT);
+    }
+
+    /** Returns the length of an entry's {@link ControlRecord.Suspension}, or 0. */
+    public static long suspendedMs(Entry entry) {
+        for (Batch batch : entry.batches()) {
+            if (batch.server() == SUSPENSION) {
+                return batch.incarnation();
+            }
+        }
+        return 0;
     }
 
     private static boolean has(Entry entry, int origin) {

@@ -40,6 +40,9 @@ public sealed interface ControlRecord {
      */
     record ClockDoubt(long untilMs) implements ControlRecord {}
 
+    /** Tells how much time the {@link SteadyTime} can have missed, at a jump of the clock. Has no effect on the state. */
+    record Suspension(long ms) implements ControlRecord {}
+
     /** Asks every server to remove deleted data from its files. Later purges have higher numbers. Requires {@link FormatFeature#PURGE}. */
     record Purge(long number) implements ControlRecord {}
 }

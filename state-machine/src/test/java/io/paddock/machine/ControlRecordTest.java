@@ -42,6 +42,8 @@ class ControlRecordTest {
                 .isEqualTo("01f6ffffff07ac02010000");
         assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.Purge(300))))
                 .isEqualTo("01f4ffffff07ac02010000");
+        assertThat(HexFormat.of().formatHex(ControlCodec.encode(new ControlRecord.Suspension(300))))
+                .isEqualTo("01f0ffffff07ac02010000");
     }
 
     @Test

@@ -14,8 +14,9 @@ import java.util.TreeMap;
  * Tells when each entry of a log can have been written, if the present clock is correct. Owned by one thread.
  *
  * <p>The true time of an entry is its steady time plus the present skew, less the time for which the machines were
- * suspended since. Each later jump forwards can have been such a suspension, or a change of the clock. The entry's own time
- * stays possible too, because users copy times from the log.
+ * suspended since. Each later jump forwards can have been such a suspension, or a change of the clock. A jump of either
+ * direction can hide a longer suspension, which its entry then names. The entry's own time stays possible too, because users
+ * copy times from the log.
  *
  * <p>No steady time measures a stop of all servers, or the time between two entries before format 9. The clock counts
  * there, unless the log shows that it has jumped. The size of such a jump is unknown, so earlier entries lose that limit.
@@ -37,8 +38,8 @@ final class Timeline {
     /** From one number to another, including both. */
     record Range(long low, long high) {}
 
-    /** Entries with the same skew, and how they follow the earlier ones. */
-    private record Stretch(long firstIndex, long skewMs, Link link) {}
+    /** Entries with the same skew, how they follow the earlier ones, and the longest suspension in between. */
+    private record Stretch(long firstIndex, long skewMs, Link link, long suspendedMs) {}
 
     private enum Link {
         /** The steady time has measured it. */
@@ -53,7 +54,7 @@ final class Timeline {
 
     /** Begins at a state, which counts as an entry. */
     Timeline(long index, long timeMs, SteadyTime steady) {
-        stretches.add(new Stretch(index, steady.isKnown() ? timeMs - steady.ms() : 0, Link.MEASURED));
+        stretches.add(new Stretch(index, steady.isKnown() ? timeMs - steady.ms() : 0, Link.MEASURED, 0));
         run = steady.run();
         lastMs = timeMs;
         highestMs = timeMs;
@@ -61,16 +62,18 @@ final class Timeline {
 
     /** Takes the next entry. */
     void add(long index, Entry entry) {
-        add(index, entry.timeMs(), entry.steady(), ControlCodec.hasClockDoubt(entry));
+        add(index, entry.timeMs(), entry.steady(), ControlCodec.suspendedMs(entry), ControlCodec.hasClockDoubt(entry));
     }
 
-    private void add(long index, long timeMs, SteadyTime steady, boolean isDoubtful) {
+    private void add(long index, long timeMs, SteadyTime steady, long suspendedMs, boolean isDoubtful) {
         long lastSkewMs = stretches.getLast().skewMs();
         long skewMs = steady.isKnown() ? timeMs - steady.ms() : lastSkewMs;
         Link link = isDoubtful ? Link.UNKNOWN : linkTo(timeMs, steady, skewMs - lastSkewMs);
         boolean isSame = link == Link.MEASURED || (link == Link.TRUSTED && steady.run() == run);
         if (!isSame || Math.abs(skewMs - lastSkewMs) > TOLERANCE_MS / 2) {
-            stretches.add(new Stretch(index, skewMs, link));
+            long jumpMs = skewMs - lastSkewMs;
+            long longestMs = Math.abs(jumpMs) > TOLERANCE_MS ? Math.max(jumpMs, suspendedMs) : 0;
+            stretches.add(new Stretch(index, skewMs, link, longestMs));
         }
         run = steady.run();
         lastMs = timeMs;
@@ -91,15 +94,14 @@ final class Timeline {
 
     /** Ends the log. Returns whether all its times can be taken as they are. */
     boolean finish(Present present) {
-        add(Long.MAX_VALUE, present.clockMs(), present.steady(), present.isDoubtful());
+        add(Long.MAX_VALUE, present.clockMs(), present.steady(), present.suspendedMs(), present.isDoubtful());
         long lowMs = stretches.getLast().skewMs();
         long highMs = lowMs;
-        long nextMs = lowMs;
+        long suspendedMs = 0;
         boolean isExact = true;
         Link next = Link.MEASURED;
         for (Stretch stretch : stretches.reversed()) {
             long ownMs = stretch.skewMs();
-            long suspendedMs = nextMs - ownMs > TOLERANCE_MS ? nextMs - ownMs : 0;
             lowMs = next == Link.SET_BACK || next == Link.UNKNOWN
                     ? -UNLIMITED_MS
                     : Math.min(lowMs - suspendedMs, ownMs);
@@ -114,7 +116,7 @@ final class Timeline {
             errors.put(stretch.firstIndex(), error);
             isExact &= error.low() == 0 && error.high() == 0;
             next = stretch.link();
-            nextMs = ownMs;
+            suspendedMs = stretch.suspendedMs();
         }
         return isExact;
     }

@@ -12,7 +12,6 @@ import io.paddock.server.request.write.EntryClock;
 import io.paddock.tree.ZnodeStat;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -42,6 +41,7 @@ public final class EnsembleTime implements EntryClock {
     private final LogClock log;
     private final SteadyClock steady;
     private final JumpWitness witness;
+    private final Suspensions suspensions;
     private volatile long ledSinceMs;
 
     /** The last doubt that this server has found in the state. */
@@ -63,7 +63,8 @@ public final class EnsembleTime implements EntryClock {
         this.log = new LogClock(clocks::nowMs, host::nanos, tickMs, clocks::isConfirmed);
         this.witness = new JumpWitness(
                 clocks::nowMs, this::monotonicMs, () -> host.machine().metadata());
-        this.steady = new SteadyClock(this::monotonicMs, () -> witness.doubt(0));
+        this.suspensions = new Suspensions(() -> ClockPair.read(host::clockMs, host::nanos));
+        this.steady = new SteadyClock(this::monotonicMs, () -> suspensions.look() > 0, () -> witness.doubt(0));
     }
 
     private long monotonicMs() {
@@ -127,12 +128,12 @@ public final class EnsembleTime implements EntryClock {
     @Override
     public byte[] stamp(List<byte[]> batches) {
         Stamp stamp = next();
-        Optional<ControlRecord> doubt = witness.unrecorded();
-        if (doubt.isEmpty()) {
-            return EntryCodec.encodeEntry(stamp.timeMs(), stamp.steady(), batches);
-        }
         List<byte[]> all = new ArrayList<>(batches);
-        all.add(ControlCodec.encode(doubt.get()));
+        witness.unrecorded().map(ControlCodec::encode).ifPresent(all::add);
+        long suspendedMs = history().isKnown() && isJump(stamp.timeMs(), stamp.steady()) ? suspensions.look() : 0;
+        if (suspendedMs > 0) {
+            all.add(ControlCodec.encode(new ControlRecord.Suspension(suspendedMs)));
+        }
         return EntryCodec.encodeEntry(stamp.timeMs(), stamp.steady(), all);
     }
 
@@ -176,6 +177,10 @@ public final class EnsembleTime implements EntryClock {
         }
         lookAsWitness();
         witness.unrecorded().map(ControlCodec::encode).ifPresent(host::propose);
+        long suspendedMs = suspensions.look();
+        if (clocks.isConfirmed() && !lacksCount() && !isJump(clocks.nowMs(), currentCount())) {
+            suspensions.settle(suspendedMs);
+        }
     }
 
     private boolean needsEntry(Stamp now) {
@@ -223,7 +228,10 @@ public final class EnsembleTime implements EntryClock {
         boolean differs = !count.isKnown() && errorMs.isEmpty() && apartMs > Math.max(tickMs, Setback.IGNORED_MS);
         boolean isStale = !history().isKnown() && clocks.isOutdated();
         return new Present(
-                clockMs, count, differs || isStale || witness.unrecorded().isPresent());
+                clockMs,
+                count,
+                suspensions.look(),
+                differs || isStale || witness.unrecorded().isPresent());
     }
 
     /** See {@link ServerClocks#aheadMs}. */

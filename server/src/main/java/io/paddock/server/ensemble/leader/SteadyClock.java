@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.command.ClockHistory;
 import io.paddock.command.Setback;
 import io.paddock.command.SteadyTime;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,7 +17,7 @@ import java.util.function.LongSupplier;
  *
  * <p>The monotonic clock of a suspended machine stands, which looks like a jump forwards. Other servers may then be ahead of
  * the leader's count, and would end TTLs early. So such a jump begins a new run too, and the count of an earlier run
- * is only an upper limit.
+ * is only an upper limit. So does a jump backwards that may hide a suspension.
  */
 final class SteadyClock {
     /** The upper bits of a run are its term, so that no two leaders choose the same number. */
@@ -26,6 +27,7 @@ final class SteadyClock {
     static final long ANSWER_MS_MAX = 1_000;
 
     private final LongSupplier monotonicMs;
+    private final BooleanSupplier mayHaveStood;
     private final Runnable onDoubt;
 
     /** 0 while this server has no count. */
@@ -50,9 +52,13 @@ final class SteadyClock {
     @GuardedBy("this")
     private long skewMs;
 
-    /** @param onDoubt runs if the clock may have gone back by an amount that the steady time does not show */
-    SteadyClock(LongSupplier monotonicMs, Runnable onDoubt) {
+    /**
+     * @param mayHaveStood whether the monotonic clock may have missed some time, see {@link Suspensions}
+     * @param onDoubt runs if the clock may have gone back by an amount that the steady time does not show
+     */
+    SteadyClock(LongSupplier monotonicMs, BooleanSupplier mayHaveStood, Runnable onDoubt) {
         this.monotonicMs = monotonicMs;
+        this.mayHaveStood = mayHaveStood;
         this.onDoubt = onDoubt;
     }
 
@@ -110,7 +116,8 @@ final class SteadyClock {
             continueLog(timeMs, readMs, history, lastMs);
         }
         long steadyMs = readMs + offsetMs;
-        if (timeMs - steadyMs - skewMs > Setback.IGNORED_MS) {
+        long jumpMs = timeMs - steadyMs - skewMs;
+        if (jumpMs > Setback.IGNORED_MS || (jumpMs < -Setback.IGNORED_MS && mayHaveStood.getAsBoolean())) {
             beginRun(history);
         }
         skewMs = timeMs - steadyMs;

@@ -331,6 +331,23 @@ final class ClockJumpsTest {
                 .hasMessageContaining("a server's clock was wrong");
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {4 * MINUTE_MS, HOUR_MS})
+    void clocksThatWentBackDoNotHideASuspension(long aheadMs) {
+        start(3, 9);
+        setAll(aheadMs);
+        ensemble.pass(2 * HOUR_MS);
+        long trueMs = writeEverySecond("/busy") - 30 * SECOND_MS;
+
+        ensemble.servers.subList(1, 3).forEach(server -> server.errorMs = 0);
+        ensemble.nowMs += 10 * MINUTE_MS;
+        ensemble.servers.forEach(server -> server.suspend(10 * MINUTE_MS));
+        ensemble.pass(SETTLE_MS);
+
+        assertThatThrownBy(() -> ensemble.resolve(ensemble.servers.get(1), PastQuery.Kind.ZNODE, "/busy", trueMs))
+                .hasMessageContaining("a server's clock was wrong");
+    }
+
     @Test
     void aSuspendedLeaderThatWasReplacedHidesNoMoment() {
         start(3, 9);
