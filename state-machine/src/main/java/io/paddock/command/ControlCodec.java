@@ -100,14 +100,24 @@ public final class ControlCodec {
         return has(entry, CLOCK_DOUBT);
     }
 
+    /** Returns the highest time in an entry's {@link ControlRecord.ClockDoubt}s, or 0. */
+    public static long doubtfulUntilMs(Entry entry) {
+        return highestValue(entry, CLOCK_DOUBT);
+    }
+
     /** Returns the length of an entry's {@link ControlRecord.Suspension}, or 0. */
     public static long suspendedMs(Entry entry) {
+        return highestValue(entry, SUSPENSION);
+    }
+
+    private static long highestValue(Entry entry, int origin) {
+        long highest = 0;
         for (Batch batch : entry.batches()) {
-            if (batch.server() == SUSPENSION) {
-                return batch.incarnation();
+            if (batch.server() == origin) {
+                highest = Math.max(highest, batch.incarnation());
             }
         }
-        return 0;
+        return highest;
     }
 
     private static boolean has(Entry entry, int origin) {

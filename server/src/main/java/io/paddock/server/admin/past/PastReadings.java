@@ -214,7 +214,7 @@ public final class PastReadings implements AutoCloseable {
         long unrecordedMs = asked.steady().isKnown()
                 ? Math.abs(asked.clockMs() - asked.steady().ms() - history.skewMs())
                 : now.timeMs() - asked.clockMs();
-        return hasJumped || asked.isDoubtful() || unrecordedMs > Setback.IGNORED_MS;
+        return hasJumped || asked.isDoubtful() || asked.suspendedMs() > 0 || unrecordedMs > Setback.IGNORED_MS;
     }
 
     /** A listed operator gets no more than a backup would give it. */

@@ -8,7 +8,9 @@ import io.paddock.server.ensemble.leader.Present;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Tells when each entry of a log can have been written, if the present clock is correct. Owned by one thread.
@@ -27,13 +29,21 @@ final class Timeline {
 
     private static final long UNLIMITED_MS = Long.MAX_VALUE / 4;
 
+    /** The index that stands for the present. */
+    private static final long PRESENT = Long.MAX_VALUE;
+
     private final List<Stretch> stretches = new ArrayList<>();
     /** What must be added to the times of each stretch, at least and at most, by its first index. */
     private final NavigableMap<Long, Range> errors = new TreeMap<>();
 
+    /** The times from which the clock has gone back, and those that a server has reported. */
+    private final NavigableSet<Long> peaksMs = new TreeSet<>();
+
+    /** The skew of the first steady time. It is arbitrary, and no jump since the entries before it. */
+    private long originMs;
+
     private long run;
     private long lastMs;
-    private long highestMs;
 
     /** From one number to another, including both. */
     record Range(long low, long high) {}
@@ -57,27 +67,35 @@ final class Timeline {
         stretches.add(new Stretch(index, steady.isKnown() ? timeMs - steady.ms() : 0, Link.MEASURED, 0));
         run = steady.run();
         lastMs = timeMs;
-        highestMs = timeMs;
     }
 
     /** Takes the next entry. */
     void add(long index, Entry entry) {
         add(index, entry.timeMs(), entry.steady(), ControlCodec.suspendedMs(entry), ControlCodec.hasClockDoubt(entry));
+        // A follower can report a jump forwards before the leader's time makes it.
+        peaksMs.add(ControlCodec.doubtfulUntilMs(entry));
     }
 
     private void add(long index, long timeMs, SteadyTime steady, long suspendedMs, boolean isDoubtful) {
         long lastSkewMs = stretches.getLast().skewMs();
-        long skewMs = steady.isKnown() ? timeMs - steady.ms() : lastSkewMs;
+        if (run == 0 && steady.isKnown()) {
+            originMs = timeMs - steady.ms() - lastSkewMs;
+        }
+        long skewMs = steady.isKnown() ? timeMs - steady.ms() - originMs : lastSkewMs;
         Link link = isDoubtful ? Link.UNKNOWN : linkTo(timeMs, steady, skewMs - lastSkewMs);
         boolean isSame = link == Link.MEASURED || (link == Link.TRUSTED && steady.run() == run);
-        if (!isSame || Math.abs(skewMs - lastSkewMs) > TOLERANCE_MS / 2) {
-            long jumpMs = skewMs - lastSkewMs;
-            long longestMs = Math.abs(jumpMs) > TOLERANCE_MS ? Math.max(jumpMs, suspendedMs) : 0;
+        long jumpMs = skewMs - lastSkewMs;
+        // The entries after a jump repeat its suspension until the first of them is applied.
+        boolean isNews = Math.abs(jumpMs) > TOLERANCE_MS || (index == PRESENT && suspendedMs > 0);
+        if (!isSame || isNews || Math.abs(jumpMs) > TOLERANCE_MS / 2) {
+            long longestMs = isNews ? Math.max(jumpMs, suspendedMs) : 0;
             stretches.add(new Stretch(index, skewMs, link, longestMs));
         }
         run = steady.run();
+        if (timeMs < lastMs - TOLERANCE_MS) {
+            peaksMs.add(lastMs);
+        }
         lastMs = timeMs;
-        highestMs = Math.max(highestMs, timeMs);
     }
 
     private Link linkTo(long timeMs, SteadyTime steady, long jumpMs) {
@@ -88,13 +106,13 @@ final class Timeline {
             return Link.SET_BACK;
         }
         // If the clock has been behind since it went back, this is where it was corrected at the latest.
-        boolean returns = lastMs < highestMs - TOLERANCE_MS && timeMs >= highestMs - TOLERANCE_MS;
-        return returns ? Link.UNKNOWN : Link.TRUSTED;
+        Long nextPeakMs = peaksMs.higher(lastMs + TOLERANCE_MS);
+        return nextPeakMs != null && timeMs >= nextPeakMs - TOLERANCE_MS ? Link.UNKNOWN : Link.TRUSTED;
     }
 
     /** Ends the log. Returns whether all its times can be taken as they are. */
     boolean finish(Present present) {
-        add(Long.MAX_VALUE, present.clockMs(), present.steady(), present.suspendedMs(), present.isDoubtful());
+        add(PRESENT, present.clockMs(), present.steady(), present.suspendedMs(), present.isDoubtful());
         long lowMs = stretches.getLast().skewMs();
         long highMs = lowMs;
         long suspendedMs = 0;

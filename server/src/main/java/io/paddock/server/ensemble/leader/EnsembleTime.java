@@ -44,6 +44,9 @@ public final class EnsembleTime implements EntryClock {
     private final Suspensions suspensions;
     private volatile long ledSinceMs;
 
+    /** The last other leader that this server has seen, or -1. It may be the only server with a count. */
+    private volatile int followed = -1;
+
     /** The last doubt that this server has found in the state. */
     private final AtomicLong knownDoubtMs = new AtomicLong();
 
@@ -100,7 +103,8 @@ public final class EnsembleTime implements EntryClock {
         answered.clear();
         host.await(clocks.readUnlessCurrent(host.others()), waitMs);
         log.lead(lastMs);
-        steady.lead(term, 2 * answered.size() >= host.others().size());
+        boolean haveMostAnswered = 2 * answered.size() >= host.others().size();
+        steady.lead(term, haveMostAnswered && (followed < 0 || answered.contains(followed)));
         ledSinceMs = monotonicMs();
     }
 
@@ -146,7 +150,8 @@ public final class EnsembleTime implements EntryClock {
             witness.look();
             // The first steady time fixes which earlier times are doubtful.
             if (!FormatFeature.CLOCK_JUMPS.isIn(state.format())
-                    || witness.unrecorded().isPresent()) {
+                    || witness.unrecorded().isPresent()
+                    || (state.lastZxid() > 0 && clocks.mayDisagree())) {
                 return new Stamp(timeMs, SteadyTime.NONE);
             }
         }
@@ -163,7 +168,12 @@ public final class EnsembleTime implements EntryClock {
             return now.steady().ms() - history.writtenMs(stat.mzxid(), stat.mtimeMs()) - ClockHistory.JUMP_MS;
         }
         long ageMs = witness.ageMs(stat.mtimeMs(), now.timeMs());
-        return monotonicMs() - ledSinceMs < (long) REPORT_TICKS * tickMs ? 0 : ageMs;
+        long ledMs = monotonicMs() - ledSinceMs;
+        if (ledMs < (long) REPORT_TICKS * tickMs) {
+            return 0;
+        }
+        // A server whose clock differs from the others may not report a jump.
+        return clocks.areInSync() ? ageMs : Math.min(ageMs, ledMs);
     }
 
     /** Reads the clocks of the others if one is unknown, and gets a jump into the log though nobody writes. The timer's thread. */
@@ -171,6 +181,7 @@ public final class EnsembleTime implements EntryClock {
         if (lacksCount()) {
             clocks.outdate();
         }
+        host.leader().stream().filter(host.others()::contains).forEach(leader -> followed = leader);
         clocks.look(host.others(), host.leader());
         if (host.leads() && needsEntry(next())) {
             host.propose(ControlCodec.encode(MARK));
@@ -226,7 +237,10 @@ public final class EnsembleTime implements EntryClock {
                 Math.abs(clocks.aheadMs()),
                 Math.abs(clocks.aheadOfMs(host.leader().orElse(-1))));
         boolean differs = !count.isKnown() && errorMs.isEmpty() && apartMs > Math.max(tickMs, Setback.IGNORED_MS);
-        boolean isStale = !history().isKnown() && clocks.isOutdated();
+        // A new run may follow a jump of clocks that this server has not read since.
+        boolean isStale = history().isKnown()
+                ? !count.isKnown() && steady.now().isKnown()
+                : clocks.isOutdated() || clocks.mayDisagree();
         return new Present(
                 clockMs,
                 count,

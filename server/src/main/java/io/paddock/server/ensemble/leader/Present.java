@@ -7,7 +7,7 @@ import io.paddock.command.SteadyTime;
  *
  * @param clockMs its own wall clock, less a small error that the other servers show, from which ages count
  * @param steady the same moment in the ensemble's steady time, if it has the current count
- * @param suspendedMs how long its machine can have been suspended, if the log does not show this skew
+ * @param suspendedMs how long its machine can have been suspended, without the log showing it
  * @param isDoubtful whether that clock differs from the log's by an amount that neither the log nor {@code steady} shows
  */
 public record Present(long clockMs, SteadyTime steady, long suspendedMs, boolean isDoubtful) {

@@ -39,6 +39,7 @@ public final class ServerClocks {
     private final LongSupplier clockMs;
     private final LongSupplier nanos;
     private final long toleranceMs;
+    private final long startNanos;
     private final IntFunction<CompletionStage<OptionalLong>> reader;
 
     /**
@@ -97,7 +98,8 @@ public final class ServerClocks {
         this.nanos = nanos;
         this.toleranceMs = toleranceMs;
         this.reader = reader;
-        this.readNanos = nanos.getAsLong() - PAUSE_NANOS;
+        this.startNanos = nanos.getAsLong();
+        this.readNanos = startNanos - PAUSE_NANOS;
         this.readOwnMs = ownOffsetMs();
     }
 
@@ -123,6 +125,17 @@ public final class ServerClocks {
     /** Returns whether the reading that {@link #outdate} has asked for is still to come. */
     synchronized boolean isOutdated() {
         return isOutdated;
+    }
+
+    /** Returns whether others may find another median, because they last read this server's clock before its start. */
+    boolean mayDisagree() {
+        return nanos.getAsLong() - startNanos < PAUSE_NANOS + SHORT_PAUSE_NANOS && !areInSync();
+    }
+
+    /** Returns whether all known clocks show this server's time. */
+    boolean areInSync() {
+        long own = clockMs.getAsLong();
+        return clocks(own).values().stream().allMatch(clock -> Math.abs(clock - own) <= toleranceMs);
     }
 
     private long ownOffsetMs() {
@@ -212,7 +225,8 @@ public final class ServerClocks {
         long errorMs = own - middle(new ArrayList<>(clocks), own);
         boolean isClear = clocks.size() >= CLOCKS_MIN
                 && clocks.get(clocks.size() / 2) - clocks.get((clocks.size() - 1) / 2) <= toleranceMs
-                && !witnesses.values().stream().allMatch(this::hasJumpedSince);
+                && !witnesses.values().stream().allMatch(this::hasJumpedSince)
+                && (Math.abs(errorMs) <= toleranceMs || isConfirmed());
         return isClear && Math.abs(errorMs) <= SMALL_ERROR_MS_MAX
                 ? OptionalLong.of(Math.abs(errorMs) <= toleranceMs ? 0 : errorMs)
                 : OptionalLong.empty();

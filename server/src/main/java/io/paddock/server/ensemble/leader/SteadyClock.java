@@ -96,7 +96,7 @@ final class SteadyClock {
     /**
      * Called when this server becomes the leader.
      *
-     * @param haveMostAnswered whether most servers have just reported their counts
+     * @param haveMostAnswered whether most servers have just reported their counts, with the previous leader if one is known
      */
     synchronized void lead(long newTerm, boolean haveMostAnswered) {
         term = newTerm;

@@ -69,34 +69,44 @@ final class ClockJumpsTest {
     void noTtlEndsEarlyAndThePastIsRightOrRejected(int format) {
         long first = Long.getLong("paddock.seed", 1);
         for (long seed = first; seed < first + Long.getLong("paddock.seeds", 30); seed++) {
-            random = new Random(seed * 7919);
-            ttls.clear();
-            story.clear();
-            story.add("seed " + seed);
-            start(List.of(1, 3, 3, 5).get(random.nextInt(4)), format);
-            int delayMsMax = List.of(0, 20, 450).get(random.nextInt(3));
-            ensemble.delayMs = () -> random.nextInt(1 + delayMsMax);
-            for (int step = 0; step < 40; step++) {
-                step();
-                sweep();
-                ask();
-            }
-            settle();
-            sweep();
-            for (int minute = 0; minute < 20; minute++) {
-                ensemble.pass(MINUTE_MS);
-                sweep();
-            }
-            ask();
-            assertThat(ttls).as("%s", story).isEmpty();
-            writeTtl("/last", HOUR_MS);
-            assertThat(ensemble.resolve(anyServer(), PastQuery.Kind.ZNODE, ensemble.nowMs))
-                    .as("%s", story)
-                    .isEqualTo(ensemble.zxidAt(ensemble.nowMs));
+            draw(format, seed);
         }
 
         assertThat(refusals).isPositive();
         assertThat(answers).isPositive();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 104", "8, 291", "8, 308", "8, 894", "9, 1036", "9, 1660", "8, 2271", "8, 3099", "8, 3719", "8, 4051", "8, 5210", "9, 5334"})
+    void theSeedsThatHaveFoundRareFaultsPass(int format, long seed) {
+        draw(format, seed);
+    }
+
+    private void draw(int format, long seed) {
+        random = new Random(seed * 7919);
+        ttls.clear();
+        story.clear();
+        story.add("seed " + seed);
+        start(List.of(1, 3, 3, 5).get(random.nextInt(4)), format);
+        int delayMsMax = List.of(0, 20, 450).get(random.nextInt(3));
+        ensemble.delayMs = () -> random.nextInt(1 + delayMsMax);
+        for (int step = 0; step < 40; step++) {
+            step();
+            sweep();
+            ask();
+        }
+        settle();
+        sweep();
+        for (int minute = 0; minute < 20; minute++) {
+            ensemble.pass(MINUTE_MS);
+            sweep();
+        }
+        ask();
+        assertThat(ttls).as("%s", story).isEmpty();
+        writeTtl("/last", HOUR_MS);
+        assertThat(ensemble.resolve(anyServer(), PastQuery.Kind.ZNODE, ensemble.nowMs))
+                .as("%s", story)
+                .isEqualTo(ensemble.zxidAt(ensemble.nowMs));
     }
 
     private void step() {
