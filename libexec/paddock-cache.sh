@@ -1,7 +1,7 @@
 # Read by the scripts in bin: whether a class cache fits, and when it is trained. Not a program.
 # shellcheck shell=bash
-# A class cache is an archive such as server-25.jsa, and for a server also the AOT cache next to it. The file
-# ARCHIVE.stamp names the Java and the jars for which paddock-train.sh has made them.
+# A class cache is an archive such as server-25.jsa, and for a server and its launcher also the AOT caches next to it.
+# The file ARCHIVE.stamp names the Java and the jars for which paddock-train.sh has made them.
 
 # Prints what Java compares before it uses a cache for the class path $1.
 cache_identity() {
@@ -16,20 +16,21 @@ is_cache_current() {
   local file files
   [ -s "$1" ] && [ -r "$1" ] && [ -r "$1.stamp" ] || return 1
   IFS=: read -r -a files <<<"$2"
-  for file in "$1" "${1%.jsa}.aot" "${files[@]}"; do
+  for file in "$1" "${1%.jsa}".{,launcher.}aot "${files[@]}"; do
     if [ "$file" -nt "$1.stamp" ]; then return 1; fi
   done
   [ "$(<"$1.stamp")" = "$(cache_identity "$2")" ]
 }
 
-# Sets CACHE_OPTIONS, an array of options for Java. With a third argument that is not empty, it prefers the AOT cache.
-#   cache_options ARCHIVE CLASS_PATH [TAKES_AOT_CACHE]
+# Sets CACHE_OPTIONS, an array of options for Java. It prefers the AOT cache with the given extension, if that exists.
+#   cache_options ARCHIVE CLASS_PATH [EXTENSION]
 cache_options() {
+  local aot_cache=${1%.jsa}.${3:-}
   # Java then compares checksums, and starts without a corrupt file. Otherwise it would run its content.
   CACHE_OPTIONS=(-XX:+VerifySharedSpaces '-Xlog:cds*=off' '-Xlog:aot*=off')
   is_cache_current "$1" "$2" || return 0
-  if [ -n "${3:-}" ] && [ -s "${1%.jsa}.aot" ] && [ -r "${1%.jsa}.aot" ]; then
-    CACHE_OPTIONS+=("-XX:AOTCache=${1%.jsa}.aot")
+  if [ -n "${3:-}" ] && [ -s "$aot_cache" ] && [ -r "$aot_cache" ]; then
+    CACHE_OPTIONS+=("-XX:AOTCache=$aot_cache")
   else
     CACHE_OPTIONS+=(-Xshare:auto "-XX:SharedArchiveFile=$1")
   fi

@@ -16,8 +16,8 @@ check_environment() {
 
 # Prints the answer of the launcher, or fails with its status and the reason. LaunchMain.java lists the questions.
 launcher() (
-  options=(-Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xlog:disable -XX:+DisplayVMOutputToStderr)
-  cache_options "$(server_archive)" "$(server_class_path)"
+  options=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xlog:disable -XX:+DisplayVMOutputToStderr)
+  cache_options "$(server_archive)" "$(server_class_path)" launcher.aot
   options+=("${CACHE_OPTIONS[@]}")
   export_server_variables
   # Java reads these by itself, but they are for the server. Unless they are exported, Java does not see them.
@@ -90,7 +90,7 @@ check_start() {
 # Like server_command, for a caller that has evaluated the launcher's plan. It adds the paths of this installation.
 planned_command() {
   local origin=inherited
-  cache_options "$(server_archive)" "$(server_class_path)" "${JVM_TAKES_AOT_CACHE:-}"
+  cache_options "$(server_archive)" "$(server_class_path)" "${JVM_TAKES_AOT_CACHE:+aot}"
   SERVER_COMMAND=("$JAVA" ${JVM_DEFAULTS[@]+"${JVM_DEFAULTS[@]}"} "${CACHE_OPTIONS[@]}")
   if [ -d "$(library_directory)" ]; then SERVER_COMMAND+=("-Djava.library.path=$(library_directory)"); fi
   SERVER_COMMAND+=("-Dlog4j2.configurationFile=$1")

@@ -51,7 +51,7 @@ note_attempt() {
 
 # Java archives the classes that a program has loaded when it exits. This one runs a small ensemble.
 record_server() {
-  local plan
+  local plan portable
   plan=$(PADDOCK_NEXT_TO_ZOOKEEPER=yes PADDOCK_HEAP=256m launcher jvm) || return
   eval "$plan"
   # Java writes no cache while it uses another one.
@@ -63,8 +63,12 @@ record_server() {
   # The AOT cache adds linked classes and profiles of methods. Short programs and servers with agents use the archive.
   [ -n "${JVM_TAKES_AOT_CACHE:-}" ] || return 0
   # The machine code of adapters would fit only this CPU.
-  "${SERVER_COMMAND[@]}" "-XX:AOTCacheOutput=$work/new.aot" -XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching \
+  portable=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
+  "${SERVER_COMMAND[@]}" "-XX:AOTCacheOutput=$work/new.aot" "${portable[@]}" \
     io.paddock.server.ClassLoadingMain "$work/trained" --profile || rm -f "$work/new.aot"
+  # Each start waits for the launcher, which needs half the time with a small cache. ClassLoadingMain has written data.cfg.
+  "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData "-XX:AOTCacheOutput=$work/new.launcher.aot" "${portable[@]}" \
+    -cp "$class_path" io.paddock.server.launch.LaunchMain start "$work/data.cfg" || rm -f "$work/new.launcher.aot"
 }
 
 record_shell() {
@@ -75,6 +79,7 @@ record_shell() {
 
 # Trains the part $1, for which needs_training has succeeded.
 train() {
+  local extension
   # The stamp is older than a jar that changes from now on.
   cache_identity "$class_path" >"$work/stamp"
   if ! ("record_$1") </dev/null >"$work/output" 2>&1 || [ ! -s "$work/new.jsa" ]; then
@@ -84,8 +89,10 @@ train() {
     return
   fi
   touch -r "$work/stamp" "$work"/new.*
-  rm -f "${archive%.jsa}.aot"
-  if [ -f "$work/new.aot" ]; then publish "$work/new.aot" "${archive%.jsa}.aot"; fi
+  for extension in aot launcher.aot; do
+    rm -f "${archive%.jsa}.$extension"
+    if [ -f "$work/new.$extension" ]; then publish "$work/new.$extension" "${archive%.jsa}.$extension"; fi
+  done
   publish "$work/new.jsa" "$archive"
   publish "$work/stamp" "$archive.stamp"
 }

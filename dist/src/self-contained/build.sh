@@ -69,7 +69,7 @@ train_caches() {
   local file
   find "$home" -name '*.jar' -exec touch --reference "$home/lib/server/paddock-server-$version.jar" {} +
   env -i PATH="$PATH" ${TMPDIR:+"TMPDIR=$TMPDIR"} "$home/bin/start-server.sh" --prepare
-  for file in server/{native,server-runtime.{jsa,aot}} shell/shell-runtime.jsa; do
+  for file in server/{native,server-runtime.{jsa,aot,launcher.aot}} shell/shell-runtime.jsa; do
     [ -e "$home/lib/$file" ] || fail "The training has left no lib/$file."
   done
   rm -f "$home/.build.lock"
