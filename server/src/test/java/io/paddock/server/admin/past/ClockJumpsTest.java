@@ -77,7 +77,10 @@ final class ClockJumpsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"9, 104", "8, 291", "8, 308", "8, 894", "9, 1036", "9, 1660", "8, 2271", "8, 3099", "8, 3719", "8, 4051", "8, 5210", "9, 5334"})
+    @CsvSource({
+        "9, 104", "8, 291", "8, 308", "8, 894", "9, 1036", "9, 1660", "8, 2271", "8, 3099", "8, 3719", "8, 4051",
+        "8, 5210", "9, 5334"
+    })
     void theSeedsThatHaveFoundRareFaultsPass(int format, long seed) {
         draw(format, seed);
     }
