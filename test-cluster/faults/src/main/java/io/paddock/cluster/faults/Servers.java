@@ -358,7 +358,9 @@ public final class Servers implements AutoCloseable {
             network.join(id);
         }
         long pid = ensemble.server(id).pid();
-        CompletableFuture<Void> _ = ensemble.server(id).onExit().thenRun(() -> refuseConnections(id, pid));
+        // It waits for this object's lock, and Java's common pool, which reports every exit, may have only one thread.
+        CompletableFuture<Void> _ =
+                ensemble.server(id).onExit().thenRunAsync(() -> refuseConnections(id, pid), Thread::startVirtualThread);
     }
 
     /** Returns the {@link System#nanoTime} of a server's last {@link #start(int, List) start}. */
