@@ -57,6 +57,8 @@ public final class CompareMain {
 
     /** Runs the command. */
     public static void main(String[] arguments) throws InterruptedException {
+        // Java logs each start of a process. SLF4J prints warnings if another thread is initializing it then.
+        System.Logger _ = System.getLogger(CompareMain.class.getName());
         System.exit(run(arguments, System.out));
     }
 
