@@ -99,6 +99,8 @@ final class CarelessOperator {
         Path own;
         try (LocalEnsemble foreign = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, order.size()))) {
             for (int each : order.subList(0, order.size() / 2 + 1)) {
+                // During an upgrade, the earlier release would reject newer data for its format alone.
+                foreign.server(each).install(victim.release());
                 foreign.server(each).start();
             }
             awaitWrite(foreign.server(id));
