@@ -70,6 +70,11 @@ public final class AccessCheck {
                     && identity.id().equals(entry.id())) {
                 return true;
             }
+            if (identity.scheme().equals(AclScheme.DIGEST_USER)
+                    && entry.scheme().equals(AclScheme.DIGEST)
+                    && identity.id().equals(DigestIds.userOf(entry.id()))) {
+                return true;
+            }
         }
         return false;
     }

@@ -32,6 +32,12 @@ public final class AclScheme {
      */
     public static final String ANY_SASL = "sasl-any";
 
+    /**
+     * An additional identity of a client with a valid password of a tenant. It matches each entry of {@link #DIGEST} for
+     * that user, whatever its hash is, so a new password needs no new ACLs. Never stored in an ACL or shown.
+     */
+    public static final String DIGEST_USER = "digest-user";
+
     /** An identity that may do everything. Never stored in an ACL. */
     public static final String SUPER = "super";
 

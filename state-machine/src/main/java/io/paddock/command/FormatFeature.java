@@ -27,7 +27,10 @@ public enum FormatFeature {
     PURGE(7, "the control record that makes all servers purge deleted data"),
     TIME_SETBACK(8, "an entry can set the time of the log back"),
     CLOCK_JUMPS(9, "log entries version 2, whose steady time shows each jump of the clock"),
-    MEMBER_MOVES(9, "a membership entry can change the addresses of a member, and can have its secure client port");
+    MEMBER_MOVES(9, "a membership entry can change the addresses of a member, and can have its secure client port"),
+    TENANTS(
+            9,
+            "access rules and tenants in the tree, the identity that matches all passwords of a user, and strict quotas");
 
     private final int since;
     private final String description;

@@ -154,6 +154,7 @@ public final class CoordinationMachine {
         isDeciding = true;
         takeTimeOf(entry);
         meter.beginEntry(format());
+        quotaAccounting.beginEntry(format());
         List<DecidedBatch> batches = new ArrayList<>(entry.batches().size());
         for (Batch batch : entry.batches()) {
             batches.add(decide(batch, term));

@@ -6,6 +6,7 @@ import io.paddock.acl.Permission;
 import io.paddock.command.ClockHistory;
 import io.paddock.command.Command;
 import io.paddock.command.Command.CreateForm;
+import io.paddock.machine.QuotaAccounting.Growth;
 import io.paddock.outcome.Change;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Result;
@@ -63,7 +64,9 @@ final class NodeCommands {
         String path = mode.isSequential()
                 ? ZnodePath.withSuffix(given, parent.znode().stat().childCreates())
                 : given;
-        ErrorCode error = refusalAt(tx, path, parent, create.data());
+        Growth growth =
+                Growth.ofNew(ownerOf(create, tx.sessionId()), acl, create.data().length());
+        ErrorCode error = refusalAt(tx, path, parent, growth);
         if (error == ErrorCode.NODE_EXISTS && create.form() == CreateForm.IF_ABSENT) {
             return tx.unchanged();
         }
@@ -90,7 +93,7 @@ final class NodeCommands {
         return !mode.hasTtl();
     }
 
-    private ErrorCode refusalAt(Transaction tx, String path, Pending parent, Bytes data) {
+    private ErrorCode refusalAt(Transaction tx, String path, Pending parent, Growth growth) {
         if (!ZnodePath.isLegal(path)) {
             return ErrorCode.BAD_ARGUMENTS;
         }
@@ -100,7 +103,7 @@ final class NodeCommands {
         if (ZnodeOwner.kindOf(parent.znode().stat().owner()) == ZnodeOwner.Kind.EPHEMERAL) {
             return ErrorCode.NO_CHILDREN_FOR_EPHEMERALS;
         }
-        if (tx.enforcesQuotas() && quotas.wouldExceed(path, 1, data.length())) {
+        if (quotas.wouldExceed(path, growth, tx.enforcesQuotas())) {
             return ErrorCode.QUOTA_EXCEEDED;
         }
         return ErrorCode.OK;
@@ -116,7 +119,7 @@ final class NodeCommands {
         if (ZnodeOwner.kindOf(owner) == ZnodeOwner.Kind.EPHEMERAL) {
             sessions.noteEphemeral(owner, place.path);
         }
-        quotas.created(place.path, length);
+        quotas.created(place.path, Growth.ofNew(owner, acl, length));
         tx.changed(Change.Kind.CREATED, place.path, acl);
         tx.changed(Change.Kind.CHILDREN_CHANGED, parent.path, parent.znode().acl());
         tx.answer(new Result.Created(place.path, stat));
@@ -250,7 +253,7 @@ final class NodeCommands {
     private void removeFrom(Transaction tx, Pending parent, Pending node) {
         Znode last = node.znode();
         overlay.remove(node);
-        quotas.removed(node.path, last.stat().dataLength());
+        quotas.removed(node.path, last);
         tx.changed(Change.Kind.DELETED, node.path, last.acl());
         tx.changed(Change.Kind.CHILDREN_CHANGED, parent.path, parent.znode().acl());
     }
@@ -275,7 +278,7 @@ final class NodeCommands {
         }
         ZnodeStat last = node.znode().stat();
         long moreBytes = (long) command.data().length() - last.dataLength();
-        if (tx.enforcesQuotas() && quotas.wouldExceed(node.path, 0, moreBytes)) {
+        if (quotas.wouldExceed(node.path, Growth.ofData(moreBytes), tx.enforcesQuotas())) {
             return ErrorCode.QUOTA_EXCEEDED;
         }
         if (!isVersion(command.version(), last.version())) {
@@ -290,7 +293,7 @@ final class NodeCommands {
         ZnodeStat last = node.znode().stat();
         ZnodeStat stat = last.withData(data.length(), version, tx.zxid(), tx.timeMs());
         overlay.replace(node, stat, data);
-        quotas.grown(node.path, (long) data.length() - last.dataLength());
+        quotas.add(node.path, Growth.ofData((long) data.length() - last.dataLength()));
         tx.changed(Change.Kind.DATA_CHANGED, node.path, node.znode().acl());
         return stat;
     }
@@ -337,6 +340,9 @@ final class NodeCommands {
         ZnodeStat last = node.znode().stat();
         if (!isVersion(command.version(), last.aversion())) {
             return ErrorCode.BAD_VERSION;
+        }
+        if (!quotas.takeAcl(node.path, node.znode().acl(), acl)) {
+            return ErrorCode.QUOTA_EXCEEDED;
         }
         ZnodeStat stat = last.withAclVersion(last.aversion() + 1);
         tx.meter().addListed(Cost.ofAcl(acl));

@@ -3,15 +3,19 @@ package io.paddock.machine;
 import static io.paddock.quota.QuotaExcess.Measure.BYTES;
 import static io.paddock.quota.QuotaExcess.Measure.COUNT;
 
+import io.paddock.acl.Acl;
+import io.paddock.command.FormatFeature;
 import io.paddock.path.ZnodePath;
 import io.paddock.quota.QuotaExcess;
 import io.paddock.quota.QuotaExcess.Measure;
 import io.paddock.quota.QuotaPaths;
 import io.paddock.quota.QuotaTable;
 import io.paddock.quota.QuotaText;
+import io.paddock.quota.StrictSize;
 import io.paddock.store.StateStore;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
+import io.paddock.tree.ZnodeOwner;
 import io.paddock.tree.ZnodeStat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,11 +46,45 @@ final class QuotaAccounting {
     /** Subtrees whose limits the entry has set or removed, or tried to. */
     private final NavigableSet<String> touched = new TreeSet<>();
 
+    private boolean knowsStrict;
+
+    /** A change of the usage. Only a strict quota needs its {@link StrictSize}. */
+    record Growth(int count, long dataBytes, long owner, Acl before, Acl after) {
+        static Growth ofNew(long owner, Acl acl, int length) {
+            return new Growth(1, length, owner, Acl.NONE, acl);
+        }
+
+        static Growth ofRemoved(Znode last) {
+            return new Growth(-1, -(long) last.stat().dataLength(), last.stat().owner(), last.acl(), Acl.NONE);
+        }
+
+        static Growth ofData(long moreBytes) {
+            return new Growth(0, moreBytes, ZnodeOwner.PERSISTENT, Acl.NONE, Acl.NONE);
+        }
+
+        static Growth ofAcl(Acl before, Acl after) {
+            return new Growth(0, 0, ZnodeOwner.PERSISTENT, before, after);
+        }
+
+        private long bytes(String path, boolean isStrict) {
+            return isStrict
+                    ? dataBytes
+                            + count * StrictSize.withoutData(path, owner, Acl.NONE)
+                            + StrictSize.of(after)
+                            - StrictSize.of(before)
+                    : dataBytes;
+        }
+    }
+
     QuotaAccounting(StateStore store, Overlay overlay, QuotaTable published, CostMeter meter) {
         this.meter = meter;
         this.store = store;
         this.overlay = overlay;
         this.published = published;
+    }
+
+    void beginEntry(int format) {
+        knowsStrict = FormatFeature.TENANTS.isIn(format);
     }
 
     /** Forgets the entry's changes after they are published. */
@@ -67,11 +105,13 @@ final class QuotaAccounting {
     }
 
     /**
-     * Returns whether this much more at {@code path} exceeds a hard limit. Exceeding a soft limit is recorded but
-     * allowed. If both are set, only the hard limit counts.
+     * Returns whether this growth at {@code path} exceeds a hard limit. Exceeding a soft limit is recorded but allowed. If
+     * both are set, only the hard limit counts.
+     *
+     * @param isEnforced whether quotas apply that are not strict
      */
-    boolean wouldExceed(String path, long moreCount, long moreBytes) {
-        String root = nearest(path);
+    boolean wouldExceed(String path, Growth growth, boolean isEnforced) {
+        String root = isEnforced || knowsStrict ? nearest(path) : NONE;
         if (root.equals(NONE)) {
             return false;
         }
@@ -81,9 +121,16 @@ final class QuotaAccounting {
         }
         QuotaText limits = QuotaText.parse(overlay.dataOf(overlay.reach(QuotaPaths.limitsOf(root))));
         QuotaText used = QuotaText.parse(overlay.dataOf(usage));
-        return (moreCount != 0
-                        && isOver(root, COUNT, used.count() + moreCount, limits.countHardLimit(), limits.count()))
-                || (moreBytes != 0
+        boolean isStrict = knowsStrict && used.isStrict();
+        if (!isEnforced && !isStrict) {
+            return false;
+        }
+        long moreBytes = growth.bytes(path, isStrict);
+        // ZooKeeper 3.9.5 also rejects a write that shrinks a subtree beyond its limit.
+        boolean countsBytes = isStrict ? moreBytes > 0 : moreBytes != 0;
+        return (growth.count() != 0
+                        && isOver(root, COUNT, used.count() + growth.count(), limits.countHardLimit(), limits.count()))
+                || (countsBytes
                         && isOver(root, BYTES, used.bytes() + moreBytes, limits.bytesHardLimit(), limits.bytes()));
     }
 
@@ -98,23 +145,30 @@ final class QuotaAccounting {
     }
 
     /** Counts a new znode. */
-    void created(String path, int length) {
+    void created(String path, Growth growth) {
         noteLimits(path);
         if (QuotaPaths.isUsage(path)) {
             recount(QuotaPaths.rootOf(path), path);
         }
-        add(path, 1, length);
+        add(path, growth);
     }
 
     /** Counts a deleted znode. */
-    void removed(String path, int length) {
+    void removed(String path, Znode last) {
         noteLimits(path);
-        add(path, -1, -(long) length);
+        add(path, Growth.ofRemoved(last));
     }
 
-    /** Counts a change of the data's length. */
-    void grown(String path, long moreBytes) {
-        add(path, 0, moreBytes);
+    /** Counts a new ACL, unless it would exceed a strict quota. Returns whether it fits. */
+    boolean takeAcl(String path, Acl before, Acl after) {
+        Growth growth = Growth.ofAcl(before, after);
+        if (wouldExceed(path, growth, false)) {
+            return false;
+        }
+        if (knowsStrict && growth.bytes(path, true) != 0) {
+            add(path, growth);
+        }
+        return true;
     }
 
     private void noteLimits(String path) {
@@ -123,14 +177,20 @@ final class QuotaAccounting {
         }
     }
 
-    private void add(String path, long moreCount, long moreBytes) {
+    /** Counts a change of a znode. */
+    void add(String path, Growth growth) {
         String root = nearest(path);
         if (root.equals(NONE)) {
             return;
         }
         Pending usage = overlay.reach(QuotaPaths.usageOf(root));
         if (usage.exists()) {
-            rewrite(usage, QuotaText.parse(overlay.dataOf(usage)).plus(moreCount, moreBytes));
+            QuotaText used = QuotaText.parse(overlay.dataOf(usage));
+            boolean isStrict = knowsStrict && used.isStrict();
+            boolean isOfAcl = growth.count() == 0 && !growth.after().equals(growth.before());
+            if (isStrict || !isOfAcl) {
+                rewrite(usage, used.plus(growth.count(), growth.bytes(path, isStrict)));
+            }
         }
     }
 
@@ -184,35 +244,43 @@ final class QuotaAccounting {
     private void recount(String root, String usagePath) {
         // Even for a small subtree, the store searches its unwritten changes.
         meter.addReached(Cost.RECOUNT);
-        Sum sum = new Sum();
+        Sum sum = new Sum(knowsStrict
+                && QuotaText.parse(overlay.dataOf(overlay.reach(usagePath))).isStrict());
         Znode top = store.znode(root);
-        sum.add(top, 1);
+        sum.add(root, top, 1);
         if (top.stat().numChildren() > 0) {
             store.forEachDescendant(root, path -> {
                 Znode znode = store.znode(path);
                 meter.addReached(
                         Cost.COUNTED_ZNODE + (path.length() + Cost.ofAcl(znode.acl())) / Cost.READ_AGAIN_DIVISOR);
-                sum.add(znode, 1);
+                sum.add(path, znode, 1);
             });
         }
         overlay.forEach(pending -> {
             if (ZnodePath.isWithin(pending.path, root)) {
-                sum.add(pending.stored, -1);
-                sum.add(pending.znode(), 1);
+                sum.add(pending.path, pending.stored, -1);
+                sum.add(pending.path, pending.znode(), 1);
             }
         });
-        rewrite(overlay.reach(usagePath), QuotaText.usage(sum.count, sum.bytes));
+        rewrite(
+                overlay.reach(usagePath),
+                sum.isStrict ? QuotaText.strictUsage(sum.count, sum.bytes) : QuotaText.usage(sum.count, sum.bytes));
     }
 
     /** A number of znodes and of bytes. */
     private static final class Sum {
+        private final boolean isStrict;
         private long count;
         private long bytes;
 
-        void add(Znode znode, int times) {
+        Sum(boolean isStrict) {
+            this.isStrict = isStrict;
+        }
+
+        void add(String path, Znode znode, int times) {
             if (znode.exists()) {
                 count += times;
-                bytes += (long) times * znode.stat().dataLength();
+                bytes -= times * Growth.ofRemoved(znode).bytes(path, isStrict);
             }
         }
     }

@@ -25,6 +25,9 @@ public final class ZnodePath {
     /** The znode with the limits that operators have set for clients. */
     public static final String CLIENT_LIMITS = "/zookeeper/paddock/client-limits";
 
+    /** The parent of the znodes with the access rules and the tenants. No client reads or writes them. */
+    public static final String RULES = "/zookeeper/paddock/rules";
+
     /** The minimum number of digits in the name of a sequential znode. */
     private static final int SUFFIX_DIGITS = 10;
 

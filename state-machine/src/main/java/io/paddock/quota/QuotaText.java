@@ -19,6 +19,7 @@ public final class QuotaText {
     private static final String BYTES = "bytes";
     private static final String COUNT_HARD = "countHardLimit";
     private static final String BYTES_HARD = "byteHardLimit";
+    private static final String STRICT = "paddockStrict";
     private static final int DIGITS_MAX = 18;
 
     private final long count;
@@ -34,6 +35,16 @@ public final class QuotaText {
     /** Returns a usage. */
     public static QuotaText usage(long count, long bytes) {
         return new QuotaText(count, bytes, new TreeMap<>());
+    }
+
+    /** Returns a usage that is {@linkplain #isStrict strict}. */
+    public static QuotaText strictUsage(long count, long bytes) {
+        return new QuotaText(count, bytes, new TreeMap<>(Map.of(STRICT, 1L)));
+    }
+
+    /** Returns the limits of a tenant. A limit of -1 is none. */
+    public static QuotaText strictLimits(long count, long bytes) {
+        return new QuotaText(-1, -1, new TreeMap<>(Map.of(STRICT, 1L, COUNT_HARD, count, BYTES_HARD, bytes)));
     }
 
     /**
@@ -114,6 +125,14 @@ public final class QuotaText {
     /** Returns the hard limit of the bytes of data. */
     public long bytesHardLimit() {
         return others.getOrDefault(BYTES_HARD, -1L);
+    }
+
+    /**
+     * Returns whether this belongs to the quota of a tenant. If its usage says so, a quota counts the {@link StrictSize} of
+     * znodes, and its hard limits apply whatever the settings of a server are.
+     */
+    public boolean isStrict() {
+        return others.containsKey(STRICT);
     }
 
     /** Returns this usage with more znodes and bytes. */
