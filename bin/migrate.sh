@@ -3,7 +3,7 @@
 #   migrate.sh check CONFIG
 #   migrate.sh prepare [--foreground] CONFIG
 #   migrate.sh switch [--stop COMMAND | --foreground] [--zookeeper-is-disabled] CONFIG
-#   migrate.sh back [--without-data] [--zookeeper-user USER] [--zookeeper-flags FLAGS] CONFIG
+#   migrate.sh back [--without-data] [--without-rules] [--zookeeper-user USER] [--zookeeper-flags FLAGS] CONFIG
 #   migrate.sh finalize [--zookeeper-is-disabled] CONFIG
 # CONFIG is ZooKeeper's zoo.cfg. docs/operate/migrate.md has the whole procedure.
 # check: reports what would prevent or change the move, and changes nothing.
@@ -15,6 +15,7 @@
 # back: checks that ZooKeeper can load Paddock's data, then stops Paddock and writes it. You then start ZooKeeper. Before the
 #   switch, it ends the migration. Run it as root if Paddock has another user.
 # --without-data: leaves ZooKeeper empty if this server's data is lost.
+# --without-rules: accepts that ZooKeeper enforces no access rules, and knows no tenants.
 # --zookeeper-user USER, --zookeeper-flags FLAGS: ZooKeeper's user, and its -Djute.maxbuffer or -Xmx, if they have changed.
 # finalize: moves version-2 aside where the server has not, so that a backup job that copies it fails, or names the obstacle.
 #   It deletes nothing. Run it as Paddock's user or as root, while Paddock runs.

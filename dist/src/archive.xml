@@ -34,6 +34,7 @@
         <include>bin/migrate.sh</include>
         <include>bin/log.sh</include>
         <include>bin/recover.sh</include>
+        <include>bin/tenant.sh</include>
         <include>bin/shell.sh</include>
         <include>bin/paddock</include>
         <include>bin/zk*.sh</include>

@@ -71,6 +71,7 @@ paddock() {
     'server --daemon') exec "$SCRIPTS/entrypoint.sh" start-daemon ;;
     import) exec "$SCRIPTS/entrypoint.sh" import ;;
     'migrate check' | 'migrate prepare' | 'migrate switch' | 'migrate back' | 'migrate back --without-data') exec "$SCRIPTS/entrypoint.sh" "$@" ;;
+    'migrate back --without-rules' | 'migrate back --without-data --without-rules' | 'migrate back --without-rules --without-data') exec "$SCRIPTS/entrypoint.sh" "$@" ;;
     'migrate finalize' | 'migrate finalize --zookeeper-is-disabled' | 'migrate switch --zookeeper-is-disabled') exec "$SCRIPTS/entrypoint.sh" "$@" ;;
     recover | 'recover '*) exec "$SCRIPTS/entrypoint.sh" "$@" ;;
   esac

@@ -77,6 +77,7 @@ operators:
     key: password
 
 # Grants subtrees to identities; see docs/operate/tenants.md. The servers follow changes of the secret without a restart.
+# Enforced rules need networkPolicy or tls.betweenServers.
 accessRules:
   # A secret with the file of rules.
   secretName: ""

@@ -86,6 +86,9 @@ paddock.operators={{ join ", " . }}
 {{- end }}
 {{- if (.Values.accessRules).secretName }}
 paddock.accessRules=/access-rules/access.rules
+{{- if .Values.networkPolicy.enabled }}
+paddock.privatePeerNetwork=true
+{{- end }}
 {{- end }}
 {{- if .Values.backups.enabled }}
 paddock.backupIntervalHours={{ int .Values.backups.intervalHours }}

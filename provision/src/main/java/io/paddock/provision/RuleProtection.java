@@ -18,11 +18,18 @@ public final class RuleProtection {
     /** The subtrees that a rule lets everybody read, as the server names them. */
     private final Set<String> open;
 
+    /** The paths of those rules that end with a star, without it. */
+    private final List<String> beginnings;
+
     private final boolean isComplete;
     private final UnaryOperator<String> serverPath;
 
     private RuleProtection(Set<String> open, boolean isComplete, UnaryOperator<String> serverPath) {
         this.open = open;
+        this.beginnings = open.stream()
+                .filter(path -> path.endsWith("*"))
+                .map(path -> path.substring(0, path.length() - 1))
+                .toList();
         this.isComplete = isComplete;
         this.serverPath = serverPath;
     }
@@ -52,7 +59,9 @@ public final class RuleProtection {
 
     /** Returns whether a znode must count as protected, because no known rule lets everybody read it. */
     public boolean covers(String path) {
-        return ZnodePaths.innermost(open, serverPath.apply(path)).isEmpty();
+        String onServer = serverPath.apply(path);
+        return ZnodePaths.innermost(open, onServer).isEmpty()
+                && beginnings.stream().noneMatch(onServer::startsWith);
     }
 
     /** Returns whether a znode is protected for certain. The server cuts a very long list of rules short. */

@@ -63,6 +63,8 @@ import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.security.auth.AccessPolicy;
 import io.paddock.server.security.auth.AccessPolicyFactory;
 import io.paddock.server.security.auth.OperatorLogins;
+import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.Tenant;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
@@ -223,10 +225,15 @@ public final class PaddockServer implements AutoCloseable {
     private Ports openOperatorPorts() throws IOException {
         List<ClientPort> clients = ClientPorts.of(config.clientPort(), keys, threads.handshakes());
         AccessPolicy access = AccessPolicyFactory.policy(config, statistics).withSecret(operatorLogins);
-        access.rules().logRules();
+        AccessControl rules = access.rules();
+        rules.logRules();
+        rules.onChange(() -> statistics
+                .namespaces()
+                .useTenants(rules.stored().present().stream().map(Tenant::root).toList()));
         ProcessFourLetterCommands words = new ProcessFourLetterCommands(config, EnvironmentListing::ofThisProcess);
         OperatorPorts operators = new OperatorPorts(config, words, threads.loops(), threads.handshakes());
         scope.own(Part.OPERATOR_PORTS, operators::close);
+        operators.obey(rules);
         Optional<String> console = operators.open(keys);
         console.ifPresent(url -> host.listener()
                 .consoleAt(url, data.loginPage().toAbsolutePath().normalize().toUri()));
@@ -305,10 +312,12 @@ public final class PaddockServer implements AutoCloseable {
                 replicated.connections(),
                 replicated.changes(),
                 ports.access().rules(),
+                audit,
                 threads.rights(),
                 fatal);
         scope.own(Part.OPERATOR_SERVICES, services::close);
         ServerGate gate = gate(requestPath(services));
+        ports.access().rules().onChange(gate::rulesChanged);
         LiveStatus status = new LiveStatus(
                 config,
                 published,
@@ -364,7 +373,13 @@ public final class PaddockServer implements AutoCloseable {
                 replication.wakeups(),
                 replication.readBarriers(config.requests().linearizableReads()),
                 new RecordLoader(threads.loaders(), threads.scans(), System::nanoTime),
-                new ServerFeatures(() -> Features.of(config, id, published, changes.isPresent(), replication.past())),
+                new ServerFeatures(() -> Features.of(
+                        config,
+                        id,
+                        published,
+                        changes.isPresent(),
+                        replication.past(),
+                        ports.access().rules())),
                 reconfigurations,
                 services.requests(
                         config.operators(),
@@ -413,7 +428,7 @@ public final class PaddockServer implements AutoCloseable {
         ServerFigures figures = listeners
                 .services()
                 .figures(status, statistics, listeners.gate().refusals(), store::isUnchecked);
-        Overview overview = listeners.services().overview(status, figures, statistics.samples());
+        Overview overview = listeners.services().overview(status, figures, statistics.samples(), listeners.gate());
         replicated.changes().ifPresent(feed -> ports.operators().serveApi(listeners.gate(), feed, overview, published));
         ports.operators()
                 .serveCommands(
@@ -446,7 +461,7 @@ public final class PaddockServer implements AutoCloseable {
                 replicated.ensemble(),
                 new ServiceLevel(config, replication.leadership(), membership.admission(), gate, store::isBehind));
         tasks.forFiles(keys, operatorLogins, listeners.secretRenewal(), ports.operators(), retirement);
-        tasks.forAccessRules(gate);
+        tasks.forAccessRules(gate, listeners.services().tenants(), overview.inquiries());
         tasks.forOperators(listeners.services(), overview, figures, gate);
         DivergenceDetector divergence = new DivergenceDetector(
                 membership.id(),

@@ -3,7 +3,9 @@ package io.paddock.server;
 import io.paddock.raft.RaftNode;
 import io.paddock.server.admin.OperatorServices;
 import io.paddock.server.admin.Overview;
+import io.paddock.server.admin.status.Inquiries;
 import io.paddock.server.admin.status.ServerFigures;
+import io.paddock.server.admin.tenants.Tenants;
 import io.paddock.server.client.ServerGate;
 import io.paddock.server.client.ServiceLevel;
 import io.paddock.server.config.ServerConfig;
@@ -11,12 +13,14 @@ import io.paddock.server.ensemble.EnsembleDuties;
 import io.paddock.server.ensemble.PeerWritePath;
 import io.paddock.server.ensemble.Replication;
 import io.paddock.server.ensemble.replica.DivergenceDetector;
+import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.http.OperatorPorts;
 import io.paddock.server.migration.Retirement;
 import io.paddock.server.process.EventLoops;
 import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.security.auth.OperatorLogins;
+import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.security.tls.KeyFiles;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -87,11 +91,23 @@ record PeriodicTasks(ServerConfig config, ServerTimer timer, ServerThreads threa
         optional("discard unused backups and uploads", UNUSED_MS, threads.operations(), services::discardUnused);
     }
 
-    /** Adds the task of a server with access rules. */
-    void forAccessRules(ServerGate gate) {
-        if (gate.access().rules().isOn()) {
-            optional("follow the file with the access rules", SECOND_MS, threads.files(), gate::followRules);
-        }
+    /** Adds the tasks for the access rules. Only a server with a leader can store any. */
+    void forAccessRules(ServerGate gate, Tenants tenants, Inquiries inquiries) {
+        AccessControl rules = gate.access().rules();
+        BooleanSupplier hasRules = () -> rules.isOn() || rules.own().isPresent();
+        optional(
+                "follow the file with the access rules",
+                SECOND_MS,
+                hasRules,
+                threads.files(),
+                () -> rules.follow(gate.path()::zxid));
+        BooleanSupplier leads = () -> replication.leadership().role() == Leadership.ServingRole.LEADING;
+        optional(
+                "store the access rules and repair quotas",
+                SECOND_MS,
+                () -> tenants.hasWork(leads.getAsBoolean()) && gate.isServing(),
+                threads.rules(),
+                () -> tenants.maintain(leads.getAsBoolean(), inquiries));
     }
 
     /** Adds the tasks that wait for files and ports. */

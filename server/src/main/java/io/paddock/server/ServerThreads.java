@@ -24,6 +24,7 @@ import java.util.concurrent.ThreadFactory;
  * @param operations runs operators' commands and changes of the ensemble, one at a time
  * @param duties runs the leader's periodic work that needs the publish lock, for which the timer must not wait
  * @param rights scans the tree to find out whether a client is an operator, for one client at a time
+ * @param rules stores the access rules of the file, which waits for the other servers and the log
  * @param audit writes the audit log
  */
 record ServerThreads(
@@ -37,6 +38,7 @@ record ServerThreads(
         ExecutorService operations,
         ExecutorService duties,
         ExecutorService rights,
+        ExecutorService rules,
         AuditThread audit)
         implements AutoCloseable {
 
@@ -77,6 +79,7 @@ record ServerThreads(
                 Executors.newSingleThreadExecutor(new NamedThreads("reconfig", fatal)),
                 OnDemandThreads.atMost(1, new NamedThreads("duties", fatal)),
                 OnDemandThreads.atMost(1, new NamedThreads("rights", fatal)),
+                OnDemandThreads.atMost(1, new NamedThreads("rules", fatal)),
                 new AuditThread(fatal));
     }
 
@@ -104,6 +107,7 @@ record ServerThreads(
         peers.close();
         duties.shutdownNow();
         rights.shutdownNow();
+        rules.shutdownNow();
         operations.shutdownNow();
         loaders.shutdownNow();
         files.shutdownNow();

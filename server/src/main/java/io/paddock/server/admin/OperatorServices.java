@@ -39,8 +39,10 @@ import io.paddock.server.admin.status.OwnAnswers;
 import io.paddock.server.admin.status.OwnCondition;
 import io.paddock.server.admin.status.ServerFigures;
 import io.paddock.server.admin.status.SessionOverview;
+import io.paddock.server.admin.tenants.Tenants;
 import io.paddock.server.client.ConnectionTable;
 import io.paddock.server.client.RefusedClients;
+import io.paddock.server.client.ServerGate;
 import io.paddock.server.config.OperatorSettings;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.EnsembleDuties;
@@ -69,7 +71,9 @@ import io.paddock.server.request.pipeline.OperatorActions.Write;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.request.wire.ReservedRequest;
+import io.paddock.server.request.write.OwnWrites;
 import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.Backups;
@@ -108,6 +112,8 @@ public final class OperatorServices implements AutoCloseable {
     private final OperatorRights rights;
     private final AccessControl rules;
     private final DataDirectory data;
+    private final LimitChanges limiting;
+    private final Tenants tenants;
 
     /** Loads the client limits, which must not wait for the requests of a flooding client. */
     private final ExecutorService limits;
@@ -143,6 +149,7 @@ public final class OperatorServices implements AutoCloseable {
             ConnectionTable connections,
             Optional<ChangeFeed> changes,
             AccessControl rules,
+            AuditLog audit,
             Executor scans,
             FatalHandler fatal)
             throws IOException {
@@ -176,6 +183,9 @@ public final class OperatorServices implements AutoCloseable {
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
         this.measuring = OnDemandThreads.atMost(1, new NamedThreads("statistics", fatal));
         this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
+        OwnWrites writes = new OwnWrites(replication.batcher(), new Owner(id, 0));
+        this.limiting = new LimitChanges(published, writes, limits);
+        this.tenants = new Tenants(config, published, rules, writes, limiting::remove, audit);
         this.rights = new OperatorRights(config.operators(), published, rules, scans);
         this.snapshots = new BackupReading(
                 () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
@@ -214,6 +224,11 @@ public final class OperatorServices implements AutoCloseable {
         return disks.purge().isDue();
     }
 
+    /** Returns the tenants. */
+    public Tenants tenants() {
+        return tenants;
+    }
+
     /** Returns the backups of this server. */
     public Backups backups() {
         return backups;
@@ -245,7 +260,7 @@ public final class OperatorServices implements AutoCloseable {
             Optional<ChangeFeed> changes,
             Threads threads,
             AuditLog audit) {
-        new LimitLoader(published, connections, rights::isNamed, threads.timer(), limits).start();
+        new LimitLoader(published, connections, rules, threads.timer(), limits).start();
         return new Operations(
                 rights::check,
                 settings,
@@ -258,7 +273,6 @@ public final class OperatorServices implements AutoCloseable {
             OperatorSettings settings, EnsembleDuties ensemble, Optional<ChangeFeed> changes) {
         Upload upload = new Upload(() -> published.znode(ZnodePath.UPLOAD), new SystemZnodes(published)::areOpenTo);
         RestoreRequest restore = restoreRequest(upload);
-        LimitChanges limiting = new LimitChanges(published, replication.batcher(), new Owner(id, 0), limits);
         LeadershipMove leadership = new LeadershipMove(id, replication.raft());
         ChildPages children = new ChildPages(new ChildNames(published));
         ClientAddresses servers = new ClientAddresses(
@@ -277,7 +291,12 @@ public final class OperatorServices implements AutoCloseable {
                 (wanted, sender) ->
                         reading(all -> AccessReport.denials(all.inquiries().askAll(new ListDenials()))
                                 + new AccessReport(rules).unsafeParents(published::znode));
-            case ACCESS -> (wanted, sender) -> new AccessReport(rules).grants(wanted.argument(), sender);
+            case CHANGE_TENANT ->
+                (wanted, sender) ->
+                        asking(inquiries -> tenants.change(wanted.argument(), sender.identities(), inquiries));
+            case TENANTS -> (wanted, sender) -> asking(inquiries -> tenants.read(wanted.argument(), inquiries));
+            case ACCESS ->
+                (wanted, sender) -> new AccessReport(rules).grants(wanted.argument(), sender, published::znode);
             case MOVE_LEADER -> (wanted, sender) -> Answer.of(leadership.run(wanted.argument()));
             case BACKUP ->
                 (wanted, sender) -> {
@@ -301,25 +320,31 @@ public final class OperatorServices implements AutoCloseable {
             case HEALTH ->
                 (wanted, sender) -> reading(all -> all.health().check().lines());
             case TOP -> (wanted, sender) -> reading(all -> load(all, sender));
-            case CHILDREN -> (wanted, sender) -> children.read(wanted.argument(), sender.identities());
+            case CHILDREN ->
+                (wanted, sender) ->
+                        children.read(wanted.argument(), sender.identities(), rules.of(sender.identities()));
             case KINDS ->
                 (wanted, sender) -> new ZnodeKinds(published::znode).read(wanted.argument(), sender.identities());
             case CHANGES ->
-                (wanted, sender) -> changes.map(feed ->
-                                new ChangeReading(feed, published::zxid).read(wanted.argument(), sender.identities()))
+                (wanted, sender) -> changes.map(feed -> new ChangeReading(feed, published::zxid)
+                                .read(wanted.argument(), sender.identities(), rules.of(sender.identities())))
                         .orElse(Answer.of(ErrorCode.NO_NODE));
             case DELETE_TREE -> new SubtreeDeletion(published::znode);
         };
     }
 
-    /** The deletion could take the client limits along, whose ACLs a restored backup may have opened. */
+    /** The deletion could take the client limits along, whose ACLs a restored backup may have opened, or the rules. */
     private Next removeReserved(Command deletion, Sender sender) {
-        return sender.isTrusted() || !published.znode(ZnodePath.CLIENT_LIMITS).exists()
-                ? new Write(deletion, sender.identities())
-                : Answer.of(ErrorCode.NO_AUTH);
+        boolean isAllowed =
+                (sender.isTrusted() || !published.znode(ZnodePath.CLIENT_LIMITS).exists())
+                        && !(published.znode(ZnodePath.RULES).exists() && OperatorPaths.deletesRules(deletion));
+        return isAllowed ? new Write(deletion, sender.identities()) : Answer.of(ErrorCode.NO_AUTH);
     }
 
     private Answer readBackup(String argument, Sender sender) {
+        if (!sender.isTrusted() && rules.hidesHashesFrom(sender.identities())) {
+            return Answer.of(ErrorCode.NO_AUTH);
+        }
         return sender.isNamed() || !disks.purge().isDue()
                 ? snapshots.read(argument, sender)
                 : Answer.of(ErrorCode.THROTTLED_OP);
@@ -332,13 +357,18 @@ public final class OperatorServices implements AutoCloseable {
                 version -> overview.map(all -> all.inquiries().askAll(new VerifyUpload(version)))
                         .orElseGet(TreeMap::new),
                 replication.proposer(),
-                restores);
+                restores,
+                rules);
         return new RestoreRequest(published::machine, coordinator, replication.restorer()::refusal, upload);
     }
 
     private Answer sessions(String argument) {
         return overview.map(all -> new SessionPages(all.sessions(), all.inquiries()).read(argument))
                 .orElse(Answer.of(ErrorCode.OPERATION_TIMEOUT));
+    }
+
+    private Answer asking(Function<Inquiries, Answer> answer) {
+        return overview.map(Overview::inquiries).map(answer).orElse(Answer.of(ErrorCode.OPERATION_TIMEOUT));
     }
 
     private Answer reading(Function<Overview, String> text) {
@@ -368,7 +398,7 @@ public final class OperatorServices implements AutoCloseable {
     }
 
     /** Creates the overview, and starts to follow the disk space. From now on, the requests can name the other servers. */
-    public Overview overview(ServerStatus status, ServerFigures figures, RequestSamples samples) {
+    public Overview overview(ServerStatus status, ServerFigures figures, RequestSamples samples, ServerGate gate) {
         SessionOverview sessions = new SessionOverview(published, connections);
         MemberFigures members = new MemberFigures(id, status, figures, peers.statuses()::current);
         OwnLoad load = new OwnLoad(samples, published, sessions);
@@ -378,8 +408,10 @@ public final class OperatorServices implements AutoCloseable {
                 version -> replication.trial().verdictOn(version, restores),
                 load::describe,
                 disks.purge()::describe,
-                new AccessReport(rules)::own);
+                new AccessReport(rules)::own,
+                gate);
         Inquiries inquiries = new Inquiries(id, status, own, peers);
+        gate.ungranted().announceWith(inquiries::tellOthers);
         HealthMonitor health = new HealthMonitor(
                 members,
                 replication.admission(),

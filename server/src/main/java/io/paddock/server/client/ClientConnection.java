@@ -132,7 +132,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private RequestMemory memory;
     private FlowControl flow;
     private LimitCheck limit;
-    private Optional<GrantCheck> grants = Optional.empty();
+    private GrantCheck grants;
     private LeaseCheck lease;
     private SilenceCheck silence;
     private boolean isReadOnly;
@@ -204,9 +204,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         lease = new LeaseCheck(gate.lease(), tasks, this::flush, this::close);
         silence = new SilenceCheck(pipeline, flow, tasks, refusals);
         proof = new ClientAuthentication(gate.access(), pipeline, address);
-        if (gate.access().rules().isOn()) {
-            grants = Optional.of(new GrantCheck(gate, pipeline, tasks, refusals, arrived::add));
-        }
+        grants = new GrantCheck(gate, pipeline, tasks, refusals, arrived::add);
         Optional<Refusal> refusal = gate.admit(this);
         if (refusal.isPresent()) {
             gate.statistics().count(Counter.CONNECTION_REJECTED);
@@ -573,7 +571,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             case NOT_YET -> tasks.later(RETRY_MS, this::tryHandshake);
             case REFUSED -> refusals.endFor(trying.cause(), trying.refusal());
             case ASKED -> {
-                grants.ifPresent(check -> check.asked(trying.isNew()));
+                grants.asked(trying.isNew());
                 handshake = Optional.empty();
                 trying.countPlain(isSecure, remoteAddress());
             }
@@ -590,7 +588,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void opened() {
         if (state == State.WAITING) {
             become(State.OPEN, "the wait is over");
-            grants.ifPresent(GrantCheck::review);
+            grants.review();
             work();
         }
     }
@@ -604,7 +602,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         long xid = dialect.readXid(frame);
         OpCode code = OpCode.of(frame.readInt());
         Call permitted = gate.rules().applyTo(dialect.read(code, frame));
-        Call call = grants.isPresent() ? grants.get().applyTo(code, permitted) : permitted;
+        Call call = grants.applyTo(code, permitted);
+        if (isClosing()) {
+            return;
+        }
         boolean isProof = code == OpCode.AUTH || code == OpCode.SASL;
         if (isProof && call.kind() == Call.Kind.REFUSED) {
             close("a malformed request with opcode " + code.number());
@@ -648,14 +649,14 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             refusals.log(Refusal.AUTHENTICATION, Refusal.AUTHENTICATION.text(conclusion.reason()));
             become(State.DRAINING, "the authentication has failed");
         }
-        grants.ifPresent(GrantCheck::review);
+        grants.review();
     }
 
     /** Applies new access rules. Thread-safe. */
     void rulesChanged() {
         tasks.execute(() -> {
             if (state == State.OPEN) {
-                grants.ifPresent(GrantCheck::review);
+                grants.review();
                 flush();
             }
         });
@@ -665,7 +666,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     public void withhold(Call.SetWatches watches) {
         tasks.execute(() -> {
             if (!isClosing()) {
-                grants.orElseThrow().withhold(watches);
+                grants.withhold(watches);
                 flush();
             }
         });
@@ -673,7 +674,12 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
 
     @Override
     public boolean mayHear(Change change) {
-        return grants.isEmpty() || grants.get().mayHear(change);
+        return grants.mayHear(change);
+    }
+
+    @Override
+    public void deniedByAcl(Call call) {
+        grants.deniedByAcl(call);
     }
 
     @Override
@@ -717,7 +723,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     void sendAway(String reason, boolean keepsReader) {
         tasks.execute(() -> {
             if (state != State.FRESH && !(keepsReader && isReadOnly)) {
-                grants.ifPresent(GrantCheck::sentAway);
+                grants.sentAway();
                 endAfterFlush(reason);
             }
         });
@@ -727,7 +733,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     void endLapsed() {
         tasks.execute(() -> {
             if (state != State.FRESH && !isReadOnly && !isFourLetterCommand) {
-                grants.ifPresent(GrantCheck::sentAway);
+                grants.sentAway();
                 close(LeaseCheck.LAPSED);
             }
         });
@@ -792,7 +798,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         gate.leave(this);
         pipeline.close(traffic.throttler().outliving(arrived));
         arrived.clear();
-        grants.ifPresent(GrantCheck::closed);
+        grants.closed();
         share.close();
         large.close();
     }

@@ -1,6 +1,10 @@
 package io.paddock.server.client;
 
+import io.paddock.acl.Identity;
 import io.paddock.outcome.Change;
+import io.paddock.outcome.ErrorCode;
+import io.paddock.server.client.limit.ClientName;
+import io.paddock.server.ensemble.protocol.BarSession;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.wire.Call;
@@ -8,16 +12,18 @@ import io.paddock.server.request.wire.OpCode;
 import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.security.rules.ClientAccess;
 import io.paddock.server.security.rules.Denials;
+import io.paddock.server.security.rules.RuleBook;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
  * Applies the access rules to one connection: to its requests and events, and to its right to stay. Owned by its event
- * loop, except for {@link #mayHear}.
+ * loop, except for {@link #mayHear} and {@link #deniedByAcl}.
  */
 final class GrantCheck {
-    /** A client has this long to log in, or its session timeout if that is shorter. */
+    /** A client that resumes a session has this long to log in, or its session timeout if that is shorter. */
     static final int LOGIN_MS = 10_000;
 
     private final AccessControl control;
@@ -27,8 +33,14 @@ final class GrantCheck {
     private final ClientRefusals refusals;
     private final Consumer<PendingRequest> arrivals;
     private final WithheldWatches withheld;
-    private volatile Known known = new Known(-1, 0, ClientAccess.UNRESTRICTED);
-    private ClientAccess reviewed = ClientAccess.UNRESTRICTED;
+
+    private volatile Known known;
+    private Known reviewed;
+
+    /** An ephemeral of the session that the client could neither create nor delete. */
+    private Optional<String> lostEphemeral = Optional.empty();
+
+    private boolean isLoggedOut;
     private long waitBeganNanos;
     private boolean isScheduled;
     private boolean hasAsked;
@@ -36,7 +48,7 @@ final class GrantCheck {
     private Session session = Session.NONE;
 
     /** The access for a version of the rules and a number of identities, which only grows. */
-    private record Known(long version, int identities, ClientAccess access) {}
+    private record Known(AccessControl.Version version, int identities, ClientAccess access) {}
 
     private enum Session {
         /** The ensemble has none for this connection, or its client has closed it. */
@@ -44,7 +56,12 @@ final class GrantCheck {
         /** This connection has created it, and has had no grant since. */
         UNUSED,
         /** It may have ephemerals or watches. */
-        IN_USE
+        IN_USE,
+        /**
+         * ZooKeeper has created it, so its password is no secret, and this connection has not shown that it is the owner's.
+         * Nothing that it does may end the session.
+         */
+        UNPROVEN
     }
 
     /** @param arrivals takes a request that comes before the client's next one */
@@ -61,45 +78,70 @@ final class GrantCheck {
         this.refusals = refusals;
         this.arrivals = arrivals;
         this.withheld = new WithheldWatches(ungranted);
+        this.known = new Known(control.current(), -1, ClientAccess.UNRESTRICTED);
+        this.reviewed = known;
     }
 
-    private ClientAccess access() {
+    @SuppressWarnings("ReferenceEquality") // each change of the rules replaces the version
+    private Known known() {
         Known last = known;
-        long version = control.versionNumber();
-        int identities = pipeline.identities().size();
-        if (last.version() != version || last.identities() != identities) {
-            last = new Known(version, identities, control.of(pipeline.identities()));
+        AccessControl.Version version = control.current();
+        List<Identity> presented = pipeline.presented();
+        if (last.version() != version || last.identities() != presented.size()) {
+            last = new Known(version, presented.size(), control.of(presented));
             known = last;
         }
-        return last.access();
+        return last;
     }
 
     /** Called when the handshake has asked the ensemble for a session. */
     void asked(boolean isNew) {
-        session = isNew && access().isStranger() ? Session.UNUSED : Session.IN_USE;
+        if (isNew) {
+            session = known().access().isStranger() ? Session.UNUSED : Session.IN_USE;
+        } else {
+            session = pipeline.inheritedTimeoutMs(pipeline.sessionId()).isPresent() ? Session.UNPROVEN : Session.IN_USE;
+        }
     }
 
     /** Follows the start of the session, a login, and new rules. */
+    @SuppressWarnings("ReferenceEquality") // known() keeps the object while nothing changes
     void review() {
-        ClientAccess access = access();
-        if (access == reviewed) {
+        Known now = known();
+        if (now == reviewed) {
             return;
         }
-        boolean wasStranger = reviewed.isStranger() && reviewed.isEnforced() == access.isEnforced();
-        if (!withheld.isEmpty() && !access.grantsTheSameAs(reviewed)) {
+        ClientAccess access = now.access();
+        boolean wasLacking = isLacking() && reviewed.access().isEnforced() == access.isEnforced();
+        boolean wasServed = hasAsked && session == Session.IN_USE && lostEphemeral.isEmpty() && !isLoggedOut;
+        boolean hasNewRules = now.version() != reviewed.version();
+        if (!access.grantsTheSameAs(reviewed.access())) {
             withheld.release(access, watches -> arrivals.accept(restoring(watches)));
+            lostEphemeral = access.isEnforced() && session != Session.NONE
+                    ? pipeline.findEphemeral(path -> !UngrantedClients.mayOwn(access, path))
+                    : Optional.empty();
         }
-        reviewed = access;
-        if (session != Session.NONE && !access.isStranger()) {
+        reviewed = now;
+        pipeline.acceptWith(control::accepted);
+        isLoggedOut = control.isLoggedOut(pipeline.presented());
+        if (wasServed && hasNewRules && (lostEphemeral.isPresent() || isLoggedOut)) {
+            withdraw();
+            return;
+        }
+        if (session != Session.NONE && !isLacking()) {
             session = Session.IN_USE;
             ungranted.granted(pipeline.sessionId());
         }
-        if (access.isStranger() && !wasStranger) {
+        if (isLacking() && !wasLacking) {
             waitBeganNanos = System.nanoTime();
         }
-        if (access.isStranger() || !withheld.isEmpty()) {
+        if (isLacking() || !withheld.isEmpty()) {
             checkIn(loginMs());
         }
+    }
+
+    /** A client that keeps another grant could otherwise keep a lock that it cannot release. */
+    private boolean isLacking() {
+        return reviewed.access().isStranger() || lostEphemeral.isPresent();
     }
 
     private PendingRequest restoring(Call.SetWatches watches) {
@@ -109,18 +151,23 @@ final class GrantCheck {
     /** Returns a request of the client, or its replacement. */
     Call applyTo(OpCode code, Call call) {
         review();
-        if (reviewed.isUnrestricted()) {
+        hasAsked |= code != OpCode.AUTH && code != OpCode.SASL && call.kind() != Call.Kind.SET_WATCHES;
+        ClientAccess access = reviewed.access();
+        if (access.isUnrestricted()) {
             return call;
         }
-        hasAsked |= code != OpCode.AUTH && code != OpCode.SASL;
+        boolean isOfSession = code == OpCode.CLOSE_SESSION || call.kind() == Call.Kind.GET_EPHEMERALS;
+        if (isOfSession && session == Session.UNPROVEN && access.isEnforced()) {
+            return new Call.Refused(ErrorCode.NO_AUTH, code == OpCode.CLOSE_SESSION);
+        }
         if (code == OpCode.CLOSE_SESSION) {
             session = Session.NONE;
         }
-        return call instanceof Call.SetWatches watches ? restore(watches) : new RequestGrants(reviewed).applyTo(call);
+        return call instanceof Call.SetWatches watches ? restore(watches) : new RequestGrants(access).applyTo(call);
     }
 
     private Call restore(Call.SetWatches watches) {
-        Optional<Call> now = withheld.take(watches, reviewed);
+        Optional<Call> now = withheld.take(watches, reviewed.access());
         if (now.isEmpty()) {
             // No client would notice that its watches were not restored.
             refusals.refuse(Refusal.MEMORY);
@@ -132,10 +179,18 @@ final class GrantCheck {
 
     /** Returns whether the client may get the event of one of its watches, whose grant may have been withdrawn. */
     boolean mayHear(Change change) {
-        ClientAccess access = access();
+        ClientAccess access = known().access();
+        if (access.isUnrestricted()) {
+            return true;
+        }
         return change.kind() == Change.Kind.CHILDREN_CHANGED
                 ? access.permitsChildrenOf(change.path())
                 : access.permitsStatOf(change.path());
+    }
+
+    /** Adds a request that an ACL has denied to the report. */
+    void deniedByAcl(Call call) {
+        new RequestGrants(known().access()).reportAclDenial(call);
     }
 
     /** Keeps one-shot watches whose event the client has not got, so that a slip in the file does not lose them. */
@@ -162,29 +217,56 @@ final class GrantCheck {
         isScheduled = false;
         // A client that waits for Kerberos sends nothing else, and must not lose its session sooner than it would
         // anyway.
-        boolean mayBeLoggingIn = session == Session.IN_USE && !hasAsked;
+        boolean mayBeLoggingIn = session != Session.UNUSED && !hasAsked;
         long waitedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - waitBeganNanos);
         long leftMs = (mayBeLoggingIn ? pipeline.timeoutMs() : loginMs()) - waitedMs;
-        if (reviewed.isStranger() && leftMs > 0) {
+        if (isLacking() && leftMs > 0) {
             checkIn(Math.min(leftMs, loginMs()));
             return;
         }
-        withheld.report(reviewed);
-        if (!reviewed.permitsAnything()) {
+        withheld.report(reviewed.access());
+        if (reviewed.access().permitsAnything() && lostEphemeral.isEmpty()) {
+            return;
+        }
+        // A new session holds nothing, so a person may take time to type a password.
+        long typingMs = control.loginTime().toMillis() - waitedMs;
+        if (session == Session.UNUSED && typingMs > 0) {
+            checkIn(typingMs);
+        } else {
             dismiss();
         }
     }
 
+    /** A handshake shows no identity, and renews the session. So all servers must reject it before its client gets there. */
+    private void withdraw() {
+        if (control.stored().equals(RuleBook.EMPTY)) {
+            // Each server follows its own file, and another one may still admit the client.
+            ungranted.bar(bar(), UngrantedClients.nowMs());
+        } else {
+            ungranted.barEverywhere(bar());
+        }
+        close();
+    }
+
     /**
      * A session in use is left to expire. So its client learns of the trouble before it loses a lock, and keeps the session
-     * if another server or a corrected file admits it in time.
+     * if corrected rules admit it in time.
      */
     private void dismiss() {
-        isDismissed = true;
         if (session == Session.IN_USE) {
-            ungranted.bar(pipeline.sessionId(), pipeline.timeoutMs(), UngrantedClients.nowMs());
+            ungranted.bar(bar(), UngrantedClients.nowMs());
         }
-        refusals.refuse(Refusal.NO_GRANT, Denials.nameOf(pipeline.identities()));
+        close();
+    }
+
+    private void close() {
+        isDismissed = true;
+        refusals.refuse(Refusal.NO_GRANT, Denials.nameOf(pipeline.presented()));
+    }
+
+    private BarSession bar() {
+        return new BarSession(
+                pipeline.sessionId(), pipeline.timeoutMs(), lostEphemeral.orElse(""), pipeline.presented());
     }
 
     /** Called before this server sends the client to another one, where it may still log in. */
@@ -195,25 +277,35 @@ final class GrantCheck {
     /** Called when the connection has ended. */
     void closed() {
         withheld.close();
-        if (session == Session.NONE || !access().isStranger() || !access().isEnforced()) {
+        ClientAccess access = known().access();
+        boolean isLacking = access.isStranger()
+                || lostEphemeral
+                        .filter(path -> !UngrantedClients.mayOwn(access, path))
+                        .isPresent();
+        if (session == Session.NONE || session == Session.UNPROVEN || !isLacking || !access.isEnforced()) {
             return;
         }
         if (session == Session.UNUSED) {
             pipeline.expireSession();
         } else if (hasLingered()) {
-            ungranted.bar(pipeline.sessionId(), pipeline.timeoutMs(), UngrantedClients.nowMs());
+            ungranted.bar(bar(), UngrantedClients.nowMs());
         } else {
             return;
         }
         if (!isDismissed) {
-            refusals.log(Refusal.NO_GRANT, Refusal.NO_GRANT.text(Denials.nameOf(pipeline.identities())));
+            refusals.log(Refusal.NO_GRANT, Refusal.NO_GRANT.text(Denials.nameOf(pipeline.presented())));
         }
     }
 
-    /** A handshake that has not completed gave no chance to log in, and the owner of an ephemeral has had a grant. */
+    /**
+     * A handshake that has not completed gave no chance to log in. The owner of an ephemeral has had a grant, so it counts
+     * only once it has logged in or sent a request.
+     */
     private boolean hasLingered() {
+        boolean hasShownItself =
+                hasAsked || !ClientName.usersOf(pipeline.presented()).isEmpty();
         return pipeline.timeoutMs() > 0
-                && !pipeline.hasEphemerals(pipeline.sessionId())
+                && (hasShownItself || !pipeline.hasEphemerals(pipeline.sessionId()))
                 && ungranted.hasLingered(pipeline.sessionId(), pipeline.timeoutMs(), UngrantedClients.nowMs());
     }
 }

@@ -1,10 +1,12 @@
 package io.paddock.server.client;
 
+import io.paddock.acl.Identity;
 import io.paddock.server.client.limit.ActiveLimits;
 import io.paddock.server.client.limit.ClientLimit;
 import io.paddock.server.client.limit.Pace;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.wire.OpCode;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +27,10 @@ final class LimitCheck {
     private final FlowControl flow;
     private final ClientRefusals refusals;
 
-    /** The limits and the number of identities for which {@link #pace} was chosen. */
+    /** The limits and the identities for which {@link #pace} was chosen. */
     private ActiveLimits known = ActiveLimits.NONE;
 
-    private int knownIdentities;
+    private List<Identity> knownIdentities = List.of();
     private Optional<Pace> pace = Optional.empty();
 
     /** The turn of the next frame, once it was counted. */
@@ -47,9 +49,9 @@ final class LimitCheck {
         if (active.isEmpty()) {
             return false;
         }
-        if (active != known || pipeline.identities().size() != knownIdentities) {
+        if (active != known || !pipeline.identities().equals(knownIdentities)) {
             known = active;
-            knownIdentities = pipeline.identities().size();
+            knownIdentities = pipeline.identities();
             pace = active.paceOf(pipeline.identities());
         }
         return pace.isPresent();

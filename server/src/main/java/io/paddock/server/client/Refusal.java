@@ -69,9 +69,7 @@ public enum Refusal {
     AUTHENTICATION(
             "its authentication failed: %s", "Correct its credentials, or the authentication settings of this server"),
     BLOCKED("an operator has blocked %s", "Repair the client, then run the shell's 'limit remove'"),
-    NO_GRANT(
-            "no access rule grants anything to %s",
-            "Correct its credentials, or add a rule to the file of paddock.accessRules"),
+    NO_GRANT("no access rule grants anything to %s", "Correct its credentials, or add a tenant or a rule for it"),
     BACKLOG(
             "a limit slows it, and too many of its requests are waiting",
             "Let the client send fewer requests at once, or raise the rate of its limit"),

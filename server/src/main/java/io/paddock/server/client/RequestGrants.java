@@ -34,14 +34,14 @@ record RequestGrants(ClientAccess access) {
             case RECONFIG -> audited(call, access.permits(Permission.WRITE, ZnodePath.CONFIG));
             case EXISTS -> unless(permitsStatOf(((Call.Exists) call).path()), call);
             case GET_DATA -> getData((Call.GetData) call);
-            case GET_CHILDREN -> unless(access.permitsChildrenOf(((Call.GetChildren) call).path()), call);
+            case GET_CHILDREN -> getChildren((Call.GetChildren) call);
             case GET_ACL -> getAcl((Call.GetAcl) call);
             case COUNT_DESCENDANTS -> unless(permitsSubtree(((Call.CountDescendants) call).path()), call);
             case ADD_WATCH -> unless(permitsSubtree(((Call.AddWatch) call).path()), call);
             case MULTI_READ -> {
                 Call.MultiRead read = (Call.MultiRead) call;
                 yield new Call.MultiRead(
-                        read.parts().stream().map(this::partOfRead).toList(), read.isSpoiled());
+                        read.parts().stream().map(this::applyTo).toList(), read.isSpoiled());
             }
             case QUERIES -> {
                 Call.Queries read = (Call.Queries) call;
@@ -65,11 +65,30 @@ record RequestGrants(ClientAccess access) {
         if (KeeperExtensions.isForDiscovery(read.path()) && (access.grantedOn(read.path()) & Permission.READ) == 0) {
             return access.isEnforced() ? MISSING : read;
         }
-        if (access.isRecordAbove(read.path()) && !access.seesChildrenOf(read.path())) {
-            return access.isEnforced() ? new Call.Exists(read.path(), false) : read;
+        if ((read.path().equals(ServerFeatures.PATH) && !read.watch()) || access.reads(read.path())) {
+            return read;
         }
-        boolean areFeatures = read.path().equals(ServerFeatures.PATH) && !read.watch();
-        return unless(areFeatures || access.permitsChildrenOf(read.path()), read);
+        return unless(permitsDataAbove(read.path()), new Call.GetData(read.path(), read.watch(), access.isEnforced()));
+    }
+
+    /**
+     * Tools read each znode that they list, and most ancestors of a grant are empty, which their stats show anyway. Trial mode
+     * does not know that, and reports all of them but the system's own.
+     */
+    private boolean permitsDataAbove(String path) {
+        boolean isUnreported = access.isEnforced() || access.isRecordAbove(path) || path.equals(ZnodePath.ZOOKEEPER);
+        return (isUnreported && access.seesStatOf(path))
+                || (path.equals(ZnodePath.ZOOKEEPER) ? access.permitsAnything() : permitsSubtree(path));
+    }
+
+    private Call getChildren(Call.GetChildren read) {
+        String path = read.path().isEmpty() ? ZnodePath.ROOT : read.path();
+        if (access.reads(path)) {
+            return read;
+        }
+        return unless(
+                access.permitsChildrenOf(path),
+                new Call.GetChildren(read.path(), read.watch(), read.withStat(), access.filterFor(path)));
     }
 
     /** A client needs the ACL of its root's parent to know whether it may create that root. */
@@ -91,14 +110,37 @@ record RequestGrants(ClientAccess access) {
         return access.permits(Permission.READ, path);
     }
 
-    private Call partOfRead(Call part) {
-        Call replaced = applyTo(part);
-        return replaced instanceof Call.Exists ? DENIED : replaced;
+    private Query query(Query query) {
+        String path = query.path().isEmpty() ? ZnodePath.ROOT : query.path();
+        if (access.reads(path)) {
+            return query;
+        }
+        Query denied = new Query.Denied(query.path());
+        return switch (query) {
+            case Query.Stat _ -> permitsStatOf(path) ? query : denied;
+            case Query.Data data ->
+                permitsDataAbove(path) ? new Query.Data(data.path(), data.watch(), access.isEnforced()) : denied;
+            case Query.Children list ->
+                access.permitsChildrenOf(path)
+                        ? new Query.Children(
+                                list.path(), list.watch(), list.filter(), list.withStats(), list.withData(), access)
+                        : denied;
+            case Query.Descendants _, Query.Denied _ -> permitsSubtree(path) ? query : denied;
+        };
     }
 
-    private Query query(Query query) {
-        boolean isPermitted = query instanceof Query.Stat ? permitsStatOf(query.path()) : permitsSubtree(query.path());
-        return isPermitted ? query : new Query.Denied(query.path());
+    /** Reports a request that an ACL has denied. Leaves out requests with several parts. */
+    void reportAclDenial(Call call) {
+        switch (call) {
+            case Call.Exists read -> access.deniedByAcl(Permission.READ, read.path());
+            case Call.GetData read -> access.deniedByAcl(Permission.READ, read.path());
+            case Call.GetChildren read -> access.deniedByAcl(Permission.READ, read.path());
+            case Call.Write(Command.Create create, Command _) -> access.deniedByAcl(Permission.CREATE, create.path());
+            case Call.Write(Command.Delete delete, Command _) -> access.deniedByAcl(Permission.DELETE, delete.path());
+            case Call.Write(Command.SetData set, Command _) -> access.deniedByAcl(Permission.WRITE, set.path());
+            case Call.Write(Command.SetAcl set, Command _) -> access.deniedByAcl(Permission.ADMIN, set.path());
+            default -> {}
+        }
     }
 
     private boolean permits(Call.Operate wanted) {
@@ -115,7 +157,8 @@ record RequestGrants(ClientAccess access) {
         }
         return switch (request) {
             case LAST_RESTORE, SERVERS, HEALTH, TOP -> access.permitsAnything();
-            case CHILDREN, CHANGES -> permitsSubtree(pathIn(argument));
+            case CHILDREN -> access.permitsChildrenOf(pathIn(argument));
+            case CHANGES -> permitsSubtree(pathIn(argument));
             case KINDS -> List.of(argument.split("//", -1)).stream().allMatch(path -> permitsStatOf("/" + path));
             case DELETE_TREE -> permits(wanted.write()) && access.permitsAnything();
             default -> throw new IllegalStateException("expected to know the grant that " + request + " needs");
@@ -182,11 +225,11 @@ record RequestGrants(ClientAccess access) {
     private boolean permits(Command command) {
         String path = OperatorPaths.pathOf(command);
         return switch (command.kind()) {
-            // The number makes a sequential znode a sibling of its path.
             case CREATE ->
                 isOfAncestor(command)
-                        || access.permits(
-                                Permission.CREATE, isSequential((Command.Create) command) ? parentOf(path) : path);
+                        || (isSequential((Command.Create) command)
+                                ? permitsNumbered(path)
+                                : access.permits(Permission.CREATE, path));
             case RAISE_SEQUENCE -> access.permits(Permission.CREATE, path);
             // A dry run ends with a deletion that nobody can make.
             case DELETE, DELETE_TREE, DELETE_IF_POSSIBLE, DELETE_TREE_IF_PRESENT ->
@@ -207,6 +250,12 @@ record RequestGrants(ClientAccess access) {
                     SET_ENSEMBLE ->
                 throw new IllegalStateException("expected a change of a znode but got " + command.kind());
         };
+    }
+
+    /** The number makes a sequential znode a sibling of its path. Only a rule for siblings covers a name that ends with a star. */
+    private boolean permitsNumbered(String path) {
+        return (access.grantedOn(path + "*") & Permission.CREATE) != 0
+                || access.permits(Permission.CREATE, parentOf(path));
     }
 
     /** The path may be invalid. */

@@ -6,6 +6,7 @@ import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.leader.SessionIds;
 import io.paddock.server.ensemble.lease.ClientLease;
 import io.paddock.server.ensemble.lease.LeaseRule;
+import io.paddock.server.ensemble.protocol.BarSession;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
@@ -149,12 +150,18 @@ public final class ServerGate implements ClientGate {
         memoryRefusals.run(System.nanoTime());
     }
 
-    /** Follows the file with the access rules. Waits for the disk; for one thread at a time. */
-    public void followRules() {
-        if (access.rules().follow()) {
-            ungranted.unbarAll();
-            connections.all().forEach(ClientConnection::rulesChanged);
-        }
+    /** Applies new access rules to the open connections. Does not block. */
+    public void rulesChanged() {
+        ungranted.review(access.rules());
+        connections.all().forEach(ClientConnection::rulesChanged);
+    }
+
+    /** Rejects a session whose client has lost its grants at another server. */
+    public void bar(BarSession bar) {
+        ungranted.bar(bar, UngrantedClients.nowMs());
+        connections
+                .ofSession(bar.session())
+                .forEach(connection -> connection.closeNow("its client has lost its grants"));
     }
 
     @Override
@@ -298,7 +305,12 @@ public final class ServerGate implements ClientGate {
     private void answer(FourLetterCommand word, long argument, ClientConnection asking) {
         try (OutputStream reply = asking.openReply()) {
             PrintWriter out = new PrintWriter(new OutputStreamWriter(reply, StandardCharsets.UTF_8), false);
-            words.answer(word, argument, out);
+            if (word.isListing()
+                    && !access.rules().showsAllPathsTo(asking.pipeline().identities())) {
+                out.print(word.text() + " is not executed because the access rules hide paths from you.\n");
+            } else {
+                words.answer(word, argument, out);
+            }
             out.flush();
         } catch (ClientGoneException gone) {
             LOG.debug("stopped answering {}: {}", word, gone.getMessage());

@@ -179,7 +179,7 @@ final class SessionHandshake {
     private Outcome ask(int timeoutMs) {
         Command command = isNew()
                 ? new Command.CreateSession(SessionPasswords.next(), timeoutMs)
-                : new Command.AttachSession(hello.password(), timeoutMs);
+                : new Command.AttachSession(hello.password(), resumedTimeoutMs(timeoutMs));
         if (!isNew()) {
             gate.statistics().count(Counter.CONNECTION_REVALIDATE_COUNT);
         }
@@ -188,6 +188,14 @@ final class SessionHandshake {
         pipeline.connect(
                 request, isNew() ? gate.nextSessionId() : hello.sessionId(), hello.hasReadOnly(), hello.lastZxidSeen());
         return Outcome.ASKED;
+    }
+
+    /** Another tenant can resume a session of ZooKeeper, and must not make it expire sooner. */
+    private int resumedTimeoutMs(int askedMs) {
+        return gate.access().rules().isOn()
+                ? Math.max(
+                        askedMs, pipeline.inheritedTimeoutMs(hello.sessionId()).orElse(0))
+                : askedMs;
     }
 
     /**

@@ -1,10 +1,15 @@
 package io.paddock.server.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.acl.Permission;
 import io.paddock.budget.MemoryBudget;
+import io.paddock.server.ensemble.protocol.BarSession;
+import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.ClientAccess;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The barred sessions and withheld watches of clients that lack a grant. Both have a limit for all clients together. Thread-safe. */
 public final class UngrantedClients {
@@ -22,13 +27,17 @@ public final class UngrantedClients {
     private final MemoryBudget budget;
 
     @GuardedBy("this")
-    private final Map<Long, Long> barredUntilMs = new LinkedHashMap<>();
+    private final Map<Long, Bar> bars = new LinkedHashMap<>();
 
     @GuardedBy("this")
     private final Map<Long, Visits> visits = new LinkedHashMap<>();
 
     @GuardedBy("this")
     private long watchBytes;
+
+    private volatile Consumer<BarSession> announcer = bar -> {};
+
+    private record Bar(BarSession reason, long untilMs) {}
 
     private record Visits(long firstMs, long lastMs) {}
 
@@ -38,11 +47,27 @@ public final class UngrantedClients {
 
     /** Bars a session from this server, for as long as its client needs to try all others. Each resumption would renew the
      * session, and a handshake shows no identity. */
-    synchronized void bar(long session, int timeoutMs, long nowMs) {
-        barredUntilMs.put(session, nowMs + (long) SERVERS_MAX * (timeoutMs + GrantCheck.LOGIN_MS));
-        if (barredUntilMs.size() > SESSIONS_MAX) {
-            barredUntilMs.remove(barredUntilMs.keySet().iterator().next());
+    synchronized void bar(BarSession bar, long nowMs) {
+        bars.put(bar.session(), new Bar(bar, nowMs + (long) SERVERS_MAX * (bar.timeoutMs() + GrantCheck.LOGIN_MS)));
+        if (bars.size() > SESSIONS_MAX) {
+            bars.remove(bars.keySet().iterator().next());
         }
+    }
+
+    /** Bars a session from this server, and asks the others to do the same. */
+    void barEverywhere(BarSession bar) {
+        bar(bar, nowMs());
+        announcer.accept(bar);
+    }
+
+    /** Sets the function that tells the other servers of a bar. It must not block. */
+    public void announceWith(Consumer<BarSession> function) {
+        announcer = function;
+    }
+
+    /** Returns whether a client may keep an ephemeral. */
+    static boolean mayOwn(ClientAccess access, String path) {
+        return (access.effectiveOn(path) & (Permission.CREATE | Permission.DELETE)) != 0;
     }
 
     /**
@@ -73,13 +98,21 @@ public final class UngrantedClients {
     }
 
     synchronized boolean isBarred(long session, long nowMs) {
-        return nowMs - barredUntilMs.getOrDefault(session, nowMs) < 0;
+        Bar bar = bars.get(session);
+        return bar != null && nowMs - bar.untilMs() < 0;
     }
 
-    /** Admits all sessions again, because the rules have changed. */
-    synchronized void unbarAll() {
-        barredUntilMs.clear();
-        visits.clear();
+    /** Admits the sessions again whose clients have got back what they lacked. */
+    synchronized void review(AccessControl control) {
+        long nowMs = nowMs();
+        bars.values().removeIf(bar -> nowMs - bar.untilMs() >= 0 || !isLacking(bar.reason(), control));
+    }
+
+    private static boolean isLacking(BarSession bar, AccessControl control) {
+        ClientAccess access = control.of(bar.identities());
+        return control.isLoggedOut(bar.identities())
+                || (access.isEnforced() && access.isStranger())
+                || (!bar.ephemeral().isEmpty() && !mayOwn(access, bar.ephemeral()));
     }
 
     /** Reserves memory for withheld watches. Returns false if there is none. */

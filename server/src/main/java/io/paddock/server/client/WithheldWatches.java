@@ -120,7 +120,7 @@ final class WithheldWatches {
 
     private static Call.SetWatches select(Call.SetWatches call, ClientAccess access, boolean granted) {
         Predicate<String> ofStat = path -> access.seesStatOf(path) == granted;
-        Predicate<String> ofChildren = path -> access.seesChildrenOf(path) == granted;
+        Predicate<String> ofChildren = path -> access.finds(path) == granted;
         Predicate<String> ofSubtree = path -> ((access.grantedOn(path) & Permission.READ) != 0) == granted;
         return new Call.SetWatches(
                 call.relativeZxid(),

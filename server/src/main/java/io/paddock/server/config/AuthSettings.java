@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param ensembleNames {@code ensembleAuthName}: names a client may expect of the ensemble
  * @param providedSchemes the schemes of ZooKeeper's own providers that {@code authProvider.*} names
  * @param rulesFile {@code paddock.accessRules}
+ * @param hasPrivatePeerNetwork {@code paddock.privatePeerNetwork}: only servers reach the ports between the servers
  * @param hasJavaTrustStore whether {@code -Djavax.net.ssl.trustStore} replaces the public CAs that Java trusts
  */
 public record AuthSettings(
@@ -52,6 +53,7 @@ public record AuthSettings(
         List<String> ensembleNames,
         Set<String> providedSchemes,
         Optional<Path> rulesFile,
+        boolean hasPrivatePeerNetwork,
         boolean hasJavaTrustStore) {
     static final String ACCESS_RULES = "paddock.accessRules";
 
@@ -95,6 +97,7 @@ public record AuthSettings(
                 SettingValues.names(source.text("ensembleAuthName")),
                 providedSchemes(source),
                 rulesFile(source),
+                source.flag("paddock.privatePeerNetwork"),
                 hasJavaTrustStore);
     }
 

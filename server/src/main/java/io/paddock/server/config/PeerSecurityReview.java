@@ -26,18 +26,16 @@ record PeerSecurityReview(ServerConfig config, SettingSource source) {
     }
 
     private void warnOfAuthentication(PeerTlsSettings peers) {
-        if (needsCertificate(peers) || config.peerAuth().isRequired() || (peers.isNone() && listensOnlyOnLoopback())) {
+        // TLS without certificates suggests a protection that does not exist, also on one machine.
+        boolean isMisleading = !peers.isNone()
+                && !needsCertificate(peers)
+                && !config.peerAuth().isRequired();
+        if ((config.protectsPeerPorts() && !isMisleading) || config.auth().hasPrivatePeerNetwork()) {
             return;
         }
         source.add(Notice.warning("nothing authenticates the servers, so anybody who reaches the Raft port or the peer"
                 + " port can change all data; use sslQuorum=true with ssl.quorum.clientAuth=need and without"
                 + " portUnification, or quorum.auth.serverRequireSasl=true (docs/operate/security.md)"));
-    }
-
-    private boolean listensOnlyOnLoopback() {
-        return !config.ensemble().quorumListenOnAllIps()
-                && config.ensemble().members().stream()
-                        .allMatch(member -> member.peerAddress().isLoopback());
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.Map;
  * @param pastHour the unit of {@code paddock.pastHours}
  * @param secret between two passwords in {@code operator-secret}
  * @param feedResume for which a reader of the change feed that is not trusted can fetch a change that it has missed
+ * @param login for which a new session may stay without a grant, so that a person can type a password
  */
 public record Periods(
         Duration scanPauseMin,
@@ -19,7 +20,8 @@ public record Periods(
         Duration digests,
         Duration pastHour,
         Duration secret,
-        Duration feedResume) {
+        Duration feedResume,
+        Duration login) {
 
     /** The periods in production. */
     private static final Periods RELEASED = new Periods(
@@ -28,13 +30,15 @@ public record Periods(
             Duration.ofSeconds(5),
             Duration.ofHours(1),
             Duration.ofMinutes(2),
-            Duration.ofMinutes(10));
+            Duration.ofMinutes(10),
+            Duration.ofMinutes(5));
 
     /** The system property that selects the short periods, with the value {@code true}. */
     private static final String SHORT_PROPERTY = "io.paddock.shortPeriods";
 
     private static final String PAST_HOUR_PROPERTY = "io.paddock.pastHourMs";
     private static final String SECRET_PROPERTY = "io.paddock.secretMs";
+    private static final String LOGIN_PROPERTY = "io.paddock.loginMs";
     private static final String FEED_RESUME_PROPERTY = "io.paddock.feedResumeMs";
 
     private static final Periods SHORT = new Periods(
@@ -43,7 +47,8 @@ public record Periods(
             Duration.ofSeconds(1),
             Duration.ofHours(1),
             RELEASED.secret,
-            RELEASED.feedResume);
+            RELEASED.feedResume,
+            RELEASED.login);
 
     static Periods from(Map<String, String> systemProperties) {
         Periods chosen = Boolean.parseBoolean(systemProperties.get(SHORT_PROPERTY)) ? SHORT : RELEASED;
@@ -53,7 +58,8 @@ public record Periods(
                 chosen.digests,
                 millis(systemProperties, PAST_HOUR_PROPERTY, chosen.pastHour),
                 millis(systemProperties, SECRET_PROPERTY, chosen.secret),
-                millis(systemProperties, FEED_RESUME_PROPERTY, chosen.feedResume));
+                millis(systemProperties, FEED_RESUME_PROPERTY, chosen.feedResume),
+                millis(systemProperties, LOGIN_PROPERTY, chosen.login));
     }
 
     private static Duration millis(Map<String, String> systemProperties, String name, Duration otherwise) {

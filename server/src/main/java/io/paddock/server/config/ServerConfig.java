@@ -67,6 +67,17 @@ public record ServerConfig(
                 effective);
     }
 
+    /** Returns whether the servers authenticate each other, or no other machine reaches the ports between them. */
+    public boolean protectsPeerPorts() {
+        boolean isOnLoopback = !ensemble.quorumListenOnAllIps()
+                && ensemble.members().stream()
+                        .allMatch(member -> member.peerAddress().isLoopback());
+        return ensemble.isStandalone()
+                || (peerTls.tls().needsCertificate() && !peerTls.acceptsBoth())
+                || peerAuth.isRequired()
+                || isOnLoopback;
+    }
+
     /** Returns false for a setting for TLS, or an address, if this server has no port to which it applies. */
     public boolean isInUse(String setting) {
         if (setting.startsWith("ssl.quorum.")) {

@@ -37,6 +37,7 @@ import io.paddock.server.process.ProcessLimits;
 import io.paddock.server.process.SocketBudget;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.changes.ChangeFeed;
 import java.io.IOException;
@@ -50,6 +51,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -86,6 +88,7 @@ public final class OperatorPorts implements AutoCloseable {
     private final OptionalWork registering = new OptionalWork("register the management beans for JMX");
 
     private volatile boolean hasEnded;
+    private volatile BooleanSupplier showsPaths = () -> true;
     private volatile Optional<ManagementBeans> beans = Optional.empty();
 
     private record Wanted(ClientPort port, String what, HttpService service) {}
@@ -140,6 +143,7 @@ public final class OperatorPorts implements AutoCloseable {
                 .toList();
         if (!settings.server().listen().isNone()) {
             AdminPages commands = new AdminPages(settings.server(), words);
+            commands.obey(() -> showsPaths.getAsBoolean());
             pages.add(commands::serve);
             HttpService all = adminPort(service(commands::page));
             AdminServerSettings server = settings.server();
@@ -255,6 +259,11 @@ public final class OperatorPorts implements AutoCloseable {
                 return Console.isAt(path) ? console.orElse(pages) : pages;
             }
         };
+    }
+
+    /** The pages that list paths follow these rules from here on. */
+    public void obey(AccessControl rules) {
+        showsPaths = () -> rules.showsAllPathsTo(List.of());
     }
 
     /** Returns the pages for probes. */

@@ -1,16 +1,21 @@
 package io.paddock.server.metrics;
 
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Counts reads, writes and quota errors by namespace, which is the first element of a path. Sizes are those of ZooKeeper
- * 3.9.5. Thread-safe. Only the first use of a namespace allocates or takes a lock.
+ * Counts reads, writes and quota errors by namespace, which is the first element of a path, or the root of a tenant. Sizes are those of ZooKeeper
+ * 3.9.5. Thread-safe. Only the first use of a namespace takes a lock.
  */
 public final class Namespaces {
     /** The number of namespaces that get a label of their own. */
@@ -27,6 +32,12 @@ public final class Namespaces {
 
     private volatile Table table = new Table();
 
+    private volatile Tenants tenants = new Tenants(Map.of(), new int[0]);
+
+    /** @param depths the numbers of elements that their roots have */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Tenants(Map<String, Counts> byRoot, int[] depths) {}
+
     /** The metrics of one label. */
     public record Counts(String label, Summary reads, Summary writes, LongAdder quotaErrors) {
         private Counts(String label) {
@@ -34,44 +45,80 @@ public final class Namespaces {
         }
     }
 
+    /** Gives each of these subtrees a label of its own, which is its path without the first slash. */
+    public synchronized void useTenants(Collection<String> roots) {
+        Map<String, Counts> byRoot = new HashMap<>();
+        roots.forEach(root -> byRoot.put(
+                root, Objects.requireNonNullElseGet(tenants.byRoot().get(root), () -> new Counts(root.substring(1)))));
+        int[] depths = roots.stream()
+                .mapToInt(root ->
+                        (int) root.chars().filter(letter -> letter == '/').count())
+                .distinct()
+                .sorted()
+                .toArray();
+        tenants = new Tenants(byRoot, depths);
+    }
+
+    private Counts of(String path) {
+        Tenants known = tenants;
+        int end = 0;
+        int reached = 0;
+        for (int depth : known.depths()) {
+            for (; reached < depth && end < path.length(); reached++) {
+                int slash = path.indexOf('/', end + 1);
+                end = slash < 0 ? path.length() : slash;
+            }
+            Counts found = known.byRoot().get(path.substring(0, end));
+            if (found != null) {
+                return found;
+            }
+        }
+        return table.of(path);
+    }
+
     /** A read of an existing znode has returned so many bytes of data or names. */
     public void read(String path, long bytes) {
         if (path.length() > 1) {
-            table.of(path).reads().add(path.length() + bytes + STAT_BYTES);
+            of(path).reads().add(path.length() + bytes + STAT_BYTES);
         }
     }
 
     /** A znode was created, deleted or set, with so many bytes of data. */
     public void written(String path, long bytes) {
         if (path.length() > 1) {
-            table.of(path).writes().add(path.length() + bytes);
+            of(path).writes().add(path.length() + bytes);
         }
     }
 
     /** A quota has rejected a write. */
     public void quotaExceeded(String path) {
         if (path.length() > 1) {
-            table.of(path).quotaErrors().increment();
+            of(path).quotaErrors().increment();
         }
     }
 
     /** Returns the label of a path, which may become a new one. */
     public String labelOf(String path) {
-        return table.of(path).label();
+        return of(path).label();
     }
 
     /** Returns the metrics, sorted by label. */
     public List<Counts> all() {
-        return IntStream.range(0, SLOTS)
+        Map<String, Counts> ofTenants = tenants.byRoot();
+        Stream<Counts> others = IntStream.range(0, SLOTS)
                 .mapToObj(table.slots::get)
-                .filter(Objects::nonNull)
+                .filter(counts -> counts != null && !ofTenants.containsKey("/" + counts.label()));
+        return Stream.concat(others, ofTenants.values().stream())
                 .sorted(Comparator.comparing(Counts::label))
                 .toList();
     }
 
     /** Forgets the labels too, so that those of deleted znodes make room. */
-    void reset() {
+    synchronized void reset() {
         table = new Table();
+        Set<String> roots = tenants.byRoot().keySet();
+        tenants = new Tenants(Map.of(), new int[0]);
+        useTenants(roots);
     }
 
     /** A hash table that only grows, and finds a part of a path without a copy of it. */

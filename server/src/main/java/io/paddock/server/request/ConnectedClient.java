@@ -40,6 +40,9 @@ public interface ConnectedClient extends PendingRequest.Requester {
      */
     boolean mayWatch(String path);
 
+    /** Records that an ACL has denied a request. The caller holds the publish lock. */
+    default void deniedByAcl(Call call) {}
+
     /**
      * Called when there is no memory for a read. Closes the connection if the read sets a watch and the client reconnects,
      * because recipes read again after a reconnection, but not after an error. The caller holds the publish lock.

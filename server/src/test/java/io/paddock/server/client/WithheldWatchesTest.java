@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.config.ConfigLoader;
+import io.paddock.server.ensemble.protocol.BarSession;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.security.auth.AccessPolicy;
 import io.paddock.server.security.rules.AccessControl;
@@ -48,7 +49,7 @@ final class WithheldWatchesTest {
 
     @Test
     void theBarOfASessionLapses() {
-        all.bar(7, 30_000, -5);
+        all.bar(new BarSession(7, 30_000, "", List.of()), -5);
 
         assertThat(all.isBarred(7, 120_000)).isTrue();
         assertThat(all.isBarred(7, 360_000)).isFalse();

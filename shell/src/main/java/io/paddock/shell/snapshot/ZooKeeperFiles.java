@@ -22,15 +22,25 @@ public final class ZooKeeperFiles {
      * Writes the files.
      *
      * @param dataDir the {@code dataDir} of the server, which must not contain data of a ZooKeeper
+     * @param mayDropRules whether the user accepts that ZooKeeper enforces no access rules
      * @return the snapshot for ZooKeeper
      * @throws ShellFailure if there is data already, or {@code source} is damaged
      */
-    public static Path write(BackupInput source, Path dataDir) throws IOException {
+    public static Path write(BackupInput source, Path dataDir, boolean mayDropRules) throws IOException {
         Path folder = dataDir.resolve("version-2");
         refuseData(folder);
         ZooKeeperSnapshot writer = new ZooKeeperSnapshot();
         // Verifies the whole file before anything is written.
-        BackupDescription info = source.read(znode -> writer.addAcl(znode.acl()));
+        SavedRules rules = new SavedRules();
+        BackupDescription info = source.read(znode -> {
+            writer.addAcl(znode.acl());
+            rules.take(znode);
+        });
+        if (rules.protectAnything() && !mayDropRules) {
+            throw ShellFailure.refused(
+                    "ZooKeeper knows neither access rules nor tenants. It would give every client each znode that"
+                            + " no ACL protects, and accept the passwords that ACLs name, also revoked ones. To accept that, add --without-rules");
+        }
         OwnerOnlyFiles.createFolders(folder);
         writeLog(folder.resolve("log." + Long.toHexString(info.zxid() + 1)));
         Path snapshot = folder.resolve("snapshot." + Long.toHexString(info.zxid()));

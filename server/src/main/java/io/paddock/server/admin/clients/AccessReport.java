@@ -1,5 +1,6 @@
 package io.paddock.server.admin.clients;
 
+import io.paddock.acl.AccessCheck;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
@@ -10,10 +11,12 @@ import io.paddock.server.config.IdentitySyntax;
 import io.paddock.server.ensemble.protocol.ListDenials;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
 import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.AccessRules;
 import io.paddock.server.security.rules.ClientAccess;
 import io.paddock.server.security.rules.Denial;
 import io.paddock.server.security.rules.Denials;
 import io.paddock.server.security.rules.Rule;
+import io.paddock.server.security.rules.Tenant;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeOwner;
 import java.nio.charset.StandardCharsets;
@@ -41,15 +44,16 @@ public record AccessReport(AccessControl control) {
      * Describes the rules for the sender, or for other identities.
      *
      * @param argument empty, or in hexadecimal the lines of a text: a path, and then the identities, without hashes
+     * @param znodes returns the znode at a path; may wait for the disk
      */
-    public Answer grants(String argument, Sender sender) {
+    public Answer grants(String argument, Sender sender, Function<String, Znode> znodes) {
         List<String> lines = linesOf(argument);
         if (lines.isEmpty() || lines.size() > 1 + IDENTITIES_MAX || !ZnodePath.isLegal(lines.get(0))) {
             return Answer.of(ErrorCode.BAD_ARGUMENTS);
         }
         List<String> names = lines.subList(1, lines.size());
         if (names.isEmpty()) {
-            return describe(Denials.nameOf(sender.identities()), sender.identities(), lines.get(0));
+            return describe(Denials.nameOf(sender.identities()), sender.identities(), lines.get(0), znodes);
         }
         if (!sender.isTrusted()) {
             return Answer.of(ErrorCode.NO_AUTH);
@@ -62,7 +66,7 @@ public record AccessReport(AccessControl control) {
             }
             identities.addAll(found.get());
         }
-        return describe(String.join(" + ", names), identities, lines.get(0));
+        return describe(String.join(" + ", names), control.accepted(identities), lines.get(0), znodes);
     }
 
     private static List<String> linesOf(String argument) {
@@ -89,22 +93,44 @@ public record AccessReport(AccessControl control) {
         if (!parts[0].equals(AclScheme.DIGEST)) {
             return IdentitySyntax.parse(parts[0], parts[1], "").map(List::of);
         }
-        return Optional.of(control.current().stream()
-                .flatMap(version -> version.rules().all().stream())
+        AccessRules rules = control.current().rules();
+        Optional<Tenant> tenant = rules.tenantOf(new Identity(parts[0], parts[1]));
+        if (tenant.isPresent()) {
+            return Optional.of(tenant.get().passwords().current().stream()
+                    .map(id -> new Identity(AclScheme.DIGEST, id))
+                    .toList());
+        }
+        return Optional.of(rules.all().stream()
                 .filter(rule -> rule.name().equals(name))
                 .map(Rule::identity)
                 .distinct()
                 .toList());
     }
 
-    private Answer describe(String client, List<Identity> identities, String path) {
+    private Answer describe(String client, List<Identity> identities, String path, Function<String, Znode> znodes) {
         ClientAccess access = control.of(identities);
-        StringBuilder text = new StringBuilder("mode=" + control.mode() + "\nclient=" + client + "\nunrestricted="
-                + access.isUnrestricted() + "\nstranger=" + access.isStranger() + "\ngranted="
-                + Permission.letters(access.grantedOn(path)) + "\n");
-        List<Rule> rules = control.current().stream()
-                .flatMap(version -> version.rules().applyingTo(identities).stream())
-                .filter(rule -> ZnodePath.isWithin(path, rule.path()) || ZnodePath.isWithin(rule.path(), path))
+        StringBuilder text = new StringBuilder(
+                "mode=" + control.current().rules().mode().word() + "\nclient=" + client + "\nunrestricted="
+                        + access.isUnrestricted() + "\nstranger=" + access.isStranger() + "\ngranted="
+                        + Permission.letters(access.grantedOn(path)) + "\n");
+        AccessRules all = control.current().rules();
+        all.book().mode().ifPresent(mode -> text.append("mode.source=command\n"));
+        if (access.seesStatOf(path)) {
+            text.append(aclsAt(path, identities, znodes));
+        }
+        identities.stream()
+                .flatMap(identity -> all.tenantOf(identity).stream())
+                .distinct()
+                .forEach(tenant -> text.append("tenant=" + tenant.name() + "\n"));
+        List<Rule> applying = all.applyingTo(identities);
+        // The caller has proven these, or is trusted.
+        identities.stream()
+                .filter(identity -> identity.scheme().equals(AclScheme.DIGEST))
+                .filter(identity ->
+                        applying.stream().anyMatch(rule -> rule.identity().equals(identity)))
+                .forEach(identity -> text.append("password=" + identity.id() + "\n"));
+        List<Rule> rules = applying.stream()
+                .filter(rule -> rule.covers(path) || ZnodePath.isWithin(rule.path(), path))
                 .toList();
         int shown = 0;
         for (; shown < rules.size() && text.length() < CHARS_MAX; shown++) {
@@ -115,14 +141,24 @@ public record AccessReport(AccessControl control) {
         return Answer.of(text + "more=" + (rules.size() - shown) + "\n");
     }
 
+    /** Returns the permissions in the ACL of a znode, or else in that of the parent in which it would be created. */
+    private static String aclsAt(String path, List<Identity> identities, Function<String, Znode> znodes) {
+        Znode znode = znodes.apply(path);
+        Znode decider = znode.exists() ? znode : znodes.apply(ZnodePath.parentOf(path));
+        return decider.exists()
+                ? (znode.exists() ? "acl=" : "parent.acl=")
+                        + Permission.letters(AccessCheck.granted(decider.acl(), identities)) + "\n"
+                : "";
+    }
+
     /** Returns the denials of this server. */
     public ListDenials.Reply own() {
-        Optional<AccessControl.Version> version = control.current();
-        List<Denial> rows = version.map(found -> found.denials().all()).orElse(List.of());
+        AccessControl.Version version = control.current();
+        List<Denial> rows = version.denials().all();
         return new ListDenials.Reply(
-                control.mode(),
-                version.map(AccessControl.Version::sinceMs).orElse(0L),
-                rows.size() + version.map(found -> found.denials().forgotten()).orElse(0),
+                version.rules().mode().word(),
+                control.isOn() ? version.sinceMs() : 0,
+                rows.size() + version.denials().forgotten(),
                 rows);
     }
 
@@ -132,8 +168,8 @@ public record AccessReport(AccessControl control) {
      * @param znodes returns the znode at a path; may wait for the disk
      */
     public String unsafeParents(Function<String, Znode> znodes) {
-        return control.current().stream()
-                .flatMap(version -> version.rules().all().stream())
+        return control.current().rules().all().stream()
+                .filter(rule -> rule.line() != Rule.OF_TENANT)
                 .filter(rule -> (rule.permissions() & Permission.CREATE) != 0 && !ZnodePath.isRoot(rule.path()))
                 .filter(rule -> (control.of(List.of(rule.identity())).grantedOn(ZnodePath.parentOf(rule.path()))
                                 & Permission.CREATE)

@@ -1,21 +1,13 @@
 package io.paddock.server.admin.clients;
 
-import io.paddock.acl.AclScheme;
-import io.paddock.acl.Identity;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
-import io.paddock.outcome.Outcome;
-import io.paddock.outcome.Result;
+import io.paddock.path.ZnodePath;
 import io.paddock.server.admin.operations.Sender;
 import io.paddock.server.client.limit.ClientLimit;
 import io.paddock.server.client.limit.ClientName;
-import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.state.PublishedState;
-import io.paddock.server.request.wire.Call;
-import io.paddock.server.request.wire.OpCode;
-import io.paddock.server.request.write.ServerRequester;
-import io.paddock.server.request.write.WriteBatcher;
-import io.paddock.session.Owner;
+import io.paddock.server.request.write.OwnWrites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,14 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Sets and removes limits for operators. The server sends the write as its own, so that neither ACLs nor a nearly full
- * disk reject it. Thread-safe; waits for the log.
+ * Sets and removes limits for operators. Thread-safe; waits for the log.
  *
- * @param self this server, as the requester of its own writes
  * @param loader the thread of the {@link LimitLoader}
  */
-public record LimitChanges(PublishedState state, WriteBatcher batcher, Owner self, Executor loader) {
-    private static final List<Identity> ALL_PERMISSIONS = List.of(new Identity(AclScheme.SUPER, "limits"));
+public record LimitChanges(PublishedState state, OwnWrites writes, Executor loader) {
+
     private static final int WAIT_TIMEOUT_S = 10;
 
     /** An attempt fails only if an operator at another server has succeeded. */
@@ -52,7 +42,7 @@ public record LimitChanges(PublishedState state, WriteBatcher batcher, Owner sel
     }
 
     private ErrorCode add(StoredLimits stored, ClientLimit limit) {
-        if (stored.isPathTaken()) {
+        if (stored.isPathTaken() && !state.znode(ZnodePath.RULES).exists()) {
             return ErrorCode.NODE_EXISTS;
         }
         List<ClientLimit> limits = new ArrayList<>(others(stored, limit.client()));
@@ -87,23 +77,15 @@ public record LimitChanges(PublishedState state, WriteBatcher batcher, Owner sel
     }
 
     private ErrorCode write(Command command) {
-        CompletableFuture<ErrorCode> ended = new CompletableFuture<>();
-        // The change has queued its loading by then, so this server enforces it before the operator gets the reply.
-        CompletableFuture<ErrorCode> loaded =
-                ended.thenApplyAsync(error -> error, loader).exceptionally(stopping -> ErrorCode.OPERATION_TIMEOUT);
-        ServerRequester requester = new ServerRequester(self, outcome -> ended.complete(errorOf(outcome)));
-        batcher.add(new PendingRequest(requester, 0, OpCode.UNKNOWN, new Call.Write(command), ALL_PERMISSIONS, 0));
-        batcher.move();
-        return loaded.completeOnTimeout(ErrorCode.OPERATION_TIMEOUT, WAIT_TIMEOUT_S, TimeUnit.SECONDS)
+        ErrorCode error = writes.write(command, List.of());
+        if (error == ErrorCode.NODE_EXISTS || error == ErrorCode.NO_NODE) {
+            return ErrorCode.BAD_VERSION;
+        }
+        // The change has queued its loading by now, so this server enforces it before the operator gets the reply.
+        return CompletableFuture.completedFuture(error)
+                .thenApplyAsync(ended -> ended, loader)
+                .exceptionally(stopping -> ErrorCode.OPERATION_TIMEOUT)
+                .completeOnTimeout(ErrorCode.OPERATION_TIMEOUT, WAIT_TIMEOUT_S, TimeUnit.SECONDS)
                 .join();
-    }
-
-    private static ErrorCode errorOf(Outcome outcome) {
-        return switch (outcome.error()) {
-            case NODE_EXISTS, NO_NODE -> ErrorCode.BAD_VERSION;
-            // The outcome has no parts if this server has installed a snapshot past the write.
-            case OK -> outcome.result() instanceof Result.Parts ? ErrorCode.OK : ErrorCode.OPERATION_TIMEOUT;
-            default -> outcome.error();
-        };
     }
 }

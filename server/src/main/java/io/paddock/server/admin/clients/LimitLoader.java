@@ -1,12 +1,12 @@
 package io.paddock.server.admin.clients;
 
-import io.paddock.acl.Identity;
 import io.paddock.server.client.ConnectionTable;
 import io.paddock.server.client.limit.ActiveLimits;
 import io.paddock.server.client.limit.ClientLimit;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.process.SingleFlight;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.security.rules.AccessControl;
 import io.paddock.store.StoreException;
 import java.util.List;
 import java.util.NavigableSet;
@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,7 +23,7 @@ public final class LimitLoader {
 
     private final PublishedState state;
     private final ConnectionTable connections;
-    private final Predicate<List<Identity>> isExempt;
+    private final AccessControl rules;
     private final ServerTimer timer;
     private final Executor thread;
     private final SingleFlight loading = new SingleFlight();
@@ -33,18 +32,18 @@ public final class LimitLoader {
     private final NavigableSet<Long> alarmsMs = new ConcurrentSkipListSet<>();
 
     /**
-     * @param isExempt whether the configuration names a client as an operator
+     * @param rules knows the operators, whom no limit slows, and the rates of the tenants
      * @param thread has one thread
      */
     public LimitLoader(
             PublishedState state,
             ConnectionTable connections,
-            Predicate<List<Identity>> isExempt,
+            AccessControl rules,
             ServerTimer timer,
             Executor thread) {
         this.state = state;
         this.connections = connections;
-        this.isExempt = isExempt;
+        this.rules = rules;
         this.timer = timer;
         this.thread = thread;
     }
@@ -52,6 +51,7 @@ public final class LimitLoader {
     /** Loads the limits, and follows them from now on. Call it before the client ports open and Raft starts. */
     public void start() {
         state.followClientLimits(this::loadSoon);
+        rules.onChange(this::loadSoon);
         load();
     }
 
@@ -73,7 +73,7 @@ public final class LimitLoader {
 
     private void enforce(StoredLimits stored, long nowMs) {
         List<ClientLimit> limits = stored.inForce(nowMs);
-        connections.enforce(new ActiveLimits(limits, isExempt, System.nanoTime()));
+        connections.enforce(new ActiveLimits(limits, rules.stored().present(), rules::isOperator, System.nanoTime()));
         limits.stream()
                 .mapToLong(ClientLimit::untilMs)
                 .filter(untilMs -> untilMs != 0)

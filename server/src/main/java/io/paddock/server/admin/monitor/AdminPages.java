@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -27,6 +28,7 @@ public final class AdminPages {
     private final String path;
     private final ProcessCommands process;
     private volatile AdminCommands commands;
+    private volatile BooleanSupplier showsPaths = () -> true;
 
     /**
      * The pages before the server serves clients. ZooKeeper ignores the whitelist over HTTP. The HTTP API hides paths
@@ -42,6 +44,11 @@ public final class AdminPages {
     /** The pages report on this server from here on. */
     public void serve(ServerStatus status, ServerStatistics statistics) {
         commands = new ServerCommands(process, status, statistics);
+    }
+
+    /** Sets the test of whether the access rules show all paths to a caller without a login. */
+    public void obey(BooleanSupplier rules) {
+        showsPaths = rules;
     }
 
     /** The page at a path, with the first value of each parameter. */
@@ -64,6 +71,11 @@ public final class AdminPages {
         if (forbidden.isPresent()) {
             String reason = "This page lists paths without authentication. To allow that, add "
                     + forbidden.get().text() + " to 4lw.commands.whitelist.";
+            return Page.json(403, json(name, Answer.error(reason)).orElseThrow());
+        }
+        if (AdminCommand.of(name).filter(PATH_LISTINGS::containsKey).isPresent() && !showsPaths.getAsBoolean()) {
+            String reason =
+                    "The access rules hide paths from callers without a login. Use the shell's sessions, locks and top.";
             return Page.json(403, json(name, Answer.error(reason)).orElseThrow());
         }
         Answer answer = AdminCommand.of(name)

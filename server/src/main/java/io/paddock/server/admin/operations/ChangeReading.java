@@ -4,6 +4,7 @@ import io.paddock.acl.Identity;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
+import io.paddock.server.security.rules.ClientAccess;
 import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.changes.ChangeFeed.Subscription;
 import io.paddock.server.storage.changes.ChangePage;
@@ -38,12 +39,15 @@ public final class ChangeReading {
     }
 
     /** Returns the next page, with what a client with these identities may read. */
-    public Answer read(String argument, List<Identity> identities) {
+    public Answer read(String argument, List<Identity> identities, ClientAccess access) {
         int slash = argument.indexOf('/');
         String path = slash < 0 ? ZnodePath.ROOT : argument.substring(slash);
         Optional<Cursor> begin = Cursor.parse(slash < 0 ? argument : argument.substring(0, slash));
         if (begin.isEmpty() || !ZnodePath.isLegal(path)) {
             return new Answer(ErrorCode.BAD_ARGUMENTS, Bytes.NULL);
+        }
+        if (begin.get().isBefore(Cursor.after(access.readsSinceZxid(path)))) {
+            return Answer.of(LOST);
         }
         if (feed.isReady() && !feed.awaitAcls(zxid.getAsLong())) {
             return Answer.of(ErrorCode.OPERATION_TIMEOUT);

@@ -5,6 +5,7 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.request.pipeline.OperatorActions.Answer;
 import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.security.rules.ClientAccess;
 import io.paddock.tree.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -36,7 +37,7 @@ public final class ChildPages {
     }
 
     /** Returns the next page, with what a client with these identities may read. */
-    public Answer read(String argument, List<Identity> identities) {
+    public Answer read(String argument, List<Identity> identities, ClientAccess access) {
         Matcher wanted = ARGUMENT.matcher(argument);
         String path = wanted.matches() && wanted.group(3) != null ? wanted.group(3) : ZnodePath.ROOT;
         if (!wanted.matches() || !ZnodePath.isLegal(path)) {
@@ -47,7 +48,7 @@ public final class ChildPages {
         String last = wanted.group(2);
         boolean hasRoom = true;
         while (hasRoom) {
-            ChildNames.Found found = children.after(path, last, NAMES_AT_ONCE, identities);
+            ChildNames.Found found = children.after(path, last, NAMES_AT_ONCE, identities, access);
             if (found.error() != ErrorCode.OK) {
                 return new Answer(found.error(), Bytes.NULL);
             }

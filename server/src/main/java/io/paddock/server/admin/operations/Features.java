@@ -6,6 +6,7 @@ import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.request.wire.OperatorPaths;
+import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.storage.past.PastKeeper;
 import java.util.HexFormat;
 import java.util.SortedMap;
@@ -22,9 +23,14 @@ public final class Features {
      * @param hasChanges whether the server records changes
      */
     public static SortedMap<String, String> of(
-            ServerConfig config, int id, PublishedState state, boolean hasChanges, PastKeeper past) {
+            ServerConfig config,
+            int id,
+            PublishedState state,
+            boolean hasChanges,
+            PastKeeper past,
+            AccessControl rules) {
         SortedMap<String, String> features = new TreeMap<>();
-        if (config.auth().rulesFile().isPresent()) {
+        if (rules.isOn()) {
             features.put("access.rules", "true");
         }
         features.put("changes", String.valueOf(hasChanges));

@@ -114,7 +114,7 @@ public final class Operations implements OperatorActions {
                     "operator {} asked for {} {}: {}",
                     AuditLine.plain(AuditLine.users(sender.identities())),
                     wanted.request().word(),
-                    AuditLine.excerpt(wanted.argument()),
+                    AuditLine.excerpt(wanted.shownArgument()),
                     error == ErrorCode.OK ? "accepted" : error);
         }
         return next;
@@ -131,6 +131,8 @@ public final class Operations implements OperatorActions {
                     LIMITS,
                     SESSIONS,
                     DENIALS,
+                    CHANGE_TENANT,
+                    TENANTS,
                     ACCESS,
                     MOVE_LEADER,
                     REMOVE_RESERVED,
@@ -162,7 +164,7 @@ public final class Operations implements OperatorActions {
             LOG.warn(
                     "an operator cannot read {} {}: {}",
                     wanted.request().word(),
-                    AuditLine.excerpt(wanted.argument()),
+                    AuditLine.excerpt(wanted.shownArgument()),
                     e.getMessage());
             return Answer.of(ErrorCode.SYSTEM_ERROR);
         } catch (InterruptedException stopped) {

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who is an operator, for every way into the server: the super user and the identities in {@code
- * paddock.operators}. Without that setting, a client with all permissions on every znode outside {@code /zookeeper} is
+ * Decides who is an operator, for every way into the server: the super user, a reader of the data directory, and the
+ * identities in {@code paddock.operators}. Without that setting, a client with all permissions on every znode outside {@code /zookeeper} is
  * one too, because it could do the same with ordinary requests. That is not true of the past and of limits, so it is
  * {@linkplain Sender#isTrusted trusted} only with {@code paddock.operators=acls}. The address of a client earns it
  * nothing, because the clients of a tunnel or a sidecar look local too.
@@ -46,7 +46,6 @@ public final class OperatorRights {
     private static final int WAIT_TIMEOUT_S = 2;
 
     private final OperatorSettings settings;
-    private final Acl listed;
     private final AccessControl rules;
     private final PublishedState state;
     private final Executor scans;
@@ -59,7 +58,6 @@ public final class OperatorRights {
     public OperatorRights(OperatorSettings settings, PublishedState state, AccessControl rules, Executor scans) {
         this.rules = rules;
         this.settings = settings;
-        this.listed = new Acl(settings.listed());
         this.state = state;
         this.scans = scans;
     }
@@ -67,7 +65,9 @@ public final class OperatorRights {
     /** Determines the rights of a client. Does not block; {@code then} may run at once or in another thread. */
     public void check(List<Identity> identities, Consumer<Sender> then) {
         Rights named = byConfiguration(identities);
-        if (named != Rights.NONE || !listed.isEmpty() || !rules.of(identities).mayBeOperator()) {
+        if (named != Rights.NONE
+                || !settings.listed().isEmpty()
+                || !rules.of(identities).mayBeOperator()) {
             then.accept(Sender.of(identities, named));
         } else {
             scans.execute(() -> then.accept(byAcls(identities)));
@@ -81,26 +81,19 @@ public final class OperatorRights {
         return found.completeOnTimeout(false, WAIT_TIMEOUT_S, TimeUnit.SECONDS).join();
     }
 
-    /** Returns whether the configuration names a client as an operator. Does not block. */
-    public boolean isNamed(List<Identity> identities) {
-        return byConfiguration(identities) != Rights.NONE;
-    }
-
     /** Describes the operators of this server in a sentence. */
     public String describe() {
         String byAcls = settings.describe();
-        return listed.isEmpty() && rules.isOn() ? byAcls + " Access rules must grant such a client all of /." : byAcls;
+        return settings.listed().isEmpty() && rules.isOn()
+                ? byAcls + " Access rules must grant such a client all of /."
+                : byAcls;
     }
 
     private Rights byConfiguration(List<Identity> identities) {
         if (identities.stream().anyMatch(AccessPolicy::isSuper)) {
             return Rights.SUPER;
         }
-        // With skipACL, every client has an identity that passes all ACLs. It does not name anybody.
-        List<Identity> proven = identities.stream()
-                .filter(identity -> !identity.equals(AccessPolicy.UNCHECKED))
-                .toList();
-        return !listed.isEmpty() && AccessCheck.allowsEverything(listed, proven) ? Rights.LISTED : Rights.NONE;
+        return rules.isOperator(identities) ? Rights.LISTED : Rights.NONE;
     }
 
     private Sender byAcls(List<Identity> identities) {

@@ -45,7 +45,10 @@ final class PermittedTree implements FrozenTree {
     @Override
     public void read(String after, Taker taker) {
         tree.read(after, (path, znode, data) -> {
-            if (!ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER) || isVisible(znode.acl())) {
+            // Without the access rules, a restore would open the tree. The request has needed a grant for their hashes.
+            if (!ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER)
+                    || ZnodePath.isWithin(path, ZnodePath.RULES)
+                    || isVisible(znode.acl())) {
                 return taker.take(path, znode, data);
             }
             // A restore uses neither of these two.

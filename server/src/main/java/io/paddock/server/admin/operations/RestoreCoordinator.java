@@ -2,18 +2,17 @@ package io.paddock.server.admin.operations;
 
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.machine.CoordinationMachine;
-import io.paddock.path.ZnodePath;
 import io.paddock.server.admin.operations.RestoreAttempt.Conclusion;
-import io.paddock.server.client.limit.ClientLimit;
 import io.paddock.server.ensemble.replica.UnchangedUpload;
 import io.paddock.server.request.state.TreeGrants.Grant;
+import io.paddock.server.request.wire.OperatorPaths;
+import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.storage.backup.CurrentTree;
 import io.paddock.server.storage.backup.DryRunVerdict;
 import io.paddock.server.storage.backup.UploadedFile;
 import io.paddock.store.StoreException;
-import io.paddock.tree.Bytes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +42,7 @@ public final class RestoreCoordinator {
     private final LongFunction<SortedMap<Integer, Optional<DryRunVerdict>>> verdicts;
     private final Predicate<byte[]> proposer;
     private final Executor worker;
+    private final AccessControl rules;
     private final Set<Long> unfinished = ConcurrentHashMap.newKeySet();
     private volatile Refusal last = new Refusal(UploadedFile.NONE, "");
 
@@ -57,7 +56,9 @@ public final class RestoreCoordinator {
             Supplier<CoordinationMachine> machine,
             LongFunction<SortedMap<Integer, Optional<DryRunVerdict>>> verdicts,
             Predicate<byte[]> proposer,
-            Executor worker) {
+            Executor worker,
+            AccessControl rules) {
+        this.rules = rules;
         this.tree = tree;
         this.machine = machine;
         this.verdicts = verdicts;
@@ -88,9 +89,13 @@ public final class RestoreCoordinator {
         while (isWanted(upload, sender)) {
             Optional<Conclusion> conclusion = attempt.take(verdicts.apply(version), System.nanoTime());
             if (conclusion.isPresent()) {
-                if (conclusion.get().refusal().isEmpty() && !sender.isTrusted() && changesLimits(version)) {
-                    conclusion = Optional.of(
-                            attempt.refusal("it has other client limits, which only a trusted operator may change"));
+                if (conclusion.get().refusal().isEmpty()) {
+                    List<SavedZnode> reserved =
+                            UploadedFile.subtreeAt(OperatorPaths.ROOT, new UnchangedUpload(tree, version));
+                    conclusion = Optional.of(new RestoredSettings(reserved, tree, rules)
+                            .obstacleFor(sender)
+                            .map(attempt::refusal)
+                            .orElse(conclusion.get()));
                 }
                 if (isWanted(upload, sender)) {
                     propose(upload, conclusion.get());
@@ -99,20 +104,6 @@ public final class RestoreCoordinator {
             }
             TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
         }
-    }
-
-    private boolean changesLimits(long version) throws IOException {
-        Optional<SavedZnode> saved = UploadedFile.znodeAt(ZnodePath.CLIENT_LIMITS, new UnchangedUpload(tree, version));
-        // As a container or a TTL znode, it would later vanish with the limits.
-        boolean isTransient = saved.filter(znode -> znode.stat().owner() != 0).isPresent();
-        Bytes data = saved.map(SavedZnode::data).map(Bytes::of).orElse(Bytes.EMPTY);
-        return isTransient || !limitsIn(data).equals(limitsIn(tree.data(ZnodePath.CLIENT_LIMITS)));
-    }
-
-    private static Set<ClientLimit> limitsIn(Bytes data) {
-        return ClientLimit.decode(data.isNull() ? "" : new String(data.array(), StandardCharsets.UTF_8)).stream()
-                .filter(limit -> limit.isInForce(System.currentTimeMillis()))
-                .collect(Collectors.toSet());
     }
 
     /** A client that is an operator by the ACLs loses that right with the first ACL that refuses it. */

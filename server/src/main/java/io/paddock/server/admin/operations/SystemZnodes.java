@@ -30,6 +30,7 @@ public record SystemZnodes(PublishedState state) {
     private static boolean permits(String path, Acl acl, List<Identity> identities) {
         boolean isReplaced = ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER)
                 && !path.equals(ZnodePath.CONFIG)
+                && !ZnodePath.isWithin(path, ZnodePath.RULES)
                 && !ZnodePath.isWithin(path, ZnodePath.UPLOAD);
         // RestoreCoordinator decides about the client limits.
         boolean isOfLimits =

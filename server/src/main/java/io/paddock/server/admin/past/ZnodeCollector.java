@@ -154,8 +154,10 @@ final class ZnodeCollector implements Collector {
                 });
             case PATHS ->
                 store.forEachDescendant(query.path(), path -> {
-                    viewer.require(store.znode(ZnodePath.parentOf(path)).acl());
-                    result.accept(new PastRecord.Listed(path));
+                    if (!ZnodePath.isWithin(path, ZnodePath.RULES)) {
+                        viewer.require(store.znode(ZnodePath.parentOf(path)).acl());
+                        result.accept(new PastRecord.Listed(path));
+                    }
                 });
             case TREE, RESTORE -> {
                 forEachInTree(this::addZnode);

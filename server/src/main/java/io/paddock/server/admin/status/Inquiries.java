@@ -3,6 +3,7 @@ package io.paddock.server.admin.status;
 import io.paddock.clients.SessionClient;
 import io.paddock.server.admin.monitor.ServerStatus;
 import io.paddock.server.config.EnsembleMember;
+import io.paddock.server.config.Role;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.protocol.ListConnections;
 import io.paddock.server.ensemble.protocol.OperatorQuestion;
@@ -56,6 +57,23 @@ public final class Inquiries {
         answers.put(self, Optional.of(askSelf(question)));
         asked.forEach((server, answer) -> answers.put(server, answer.join()));
         return answers;
+    }
+
+    /** Returns the ids of the members that vote. */
+    public List<Integer> voters() {
+        return status.members().stream()
+                .filter(member -> member.role() == Role.PARTICIPANT)
+                .map(EnsembleMember::id)
+                .toList();
+    }
+
+    /** Sends a question to the other members, and does not wait for their answers. */
+    public void tellOthers(OperatorQuestion<?> question) {
+        for (EnsembleMember member : status.members()) {
+            if (member.id() != self) {
+                CompletableFuture<?> _ = askOther(member.id(), question);
+            }
+        }
     }
 
     /** Returns the clients of these sessions by session, as far as their servers answer. May wait for two seconds. */

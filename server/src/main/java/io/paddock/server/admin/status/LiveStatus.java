@@ -30,6 +30,7 @@ import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.RuleMode;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.Backups;
@@ -511,13 +512,20 @@ public final class LiveStatus implements ServerStatus {
     }
 
     private static void measureRules(AccessControl control, ObjLongConsumer<Stat> gauge) {
-        control.current().map(AccessControl.Version::rules).ifPresent(rules -> {
-            OptionalInt faultyLine = control.faultyLine();
-            gauge.accept(Stat.ACCESS_RULES_CHECKSUM, rules.checksum());
-            gauge.accept(Stat.ACCESS_RULES_ENFORCED, rules.isTrial() ? 0 : 1);
+        control.own().ifPresent(file -> gauge.accept(Stat.ACCESS_RULES_CHECKSUM, file.checksum()));
+        control.stored().file().ifPresent(file -> gauge.accept(Stat.ACCESS_RULES_STORED, file.checksum()));
+        RuleMode mode = control.current().rules().mode();
+        if (mode != RuleMode.OFF) {
+            gauge.accept(Stat.ACCESS_RULES_ENFORCED, mode == RuleMode.ENFORCE ? 1 : 0);
+        }
+        if (mode == RuleMode.ENFORCE && !control.mayEnforce()) {
+            gauge.accept(Stat.ACCESS_RULES_OPEN_PEERS, 1);
+        }
+        OptionalInt faultyLine = control.faultyLine();
+        if (mode != RuleMode.OFF || control.own().isPresent()) {
             gauge.accept(Stat.ACCESS_RULES_FAULTY, faultyLine.isPresent() ? 1 : 0);
-            faultyLine.ifPresent(line -> gauge.accept(Stat.ACCESS_RULES_FAULTY_LINE, line));
-        });
+        }
+        faultyLine.ifPresent(line -> gauge.accept(Stat.ACCESS_RULES_FAULTY_LINE, line));
     }
 
     static Map<Stat, Long> certificateGauges(KeyFiles keys, Instant now) {

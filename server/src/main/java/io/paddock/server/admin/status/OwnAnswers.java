@@ -1,20 +1,25 @@
 package io.paddock.server.admin.status;
 
 import io.paddock.clients.SessionClient;
+import io.paddock.server.client.ServerGate;
 import io.paddock.server.client.limit.ClientName;
+import io.paddock.server.ensemble.protocol.BarSession;
 import io.paddock.server.ensemble.protocol.DescribeLoad;
 import io.paddock.server.ensemble.protocol.DescribePurge;
 import io.paddock.server.ensemble.protocol.DescribeSession;
 import io.paddock.server.ensemble.protocol.ListBackups;
 import io.paddock.server.ensemble.protocol.ListDenials;
+import io.paddock.server.ensemble.protocol.ListLogins;
 import io.paddock.server.ensemble.protocol.ListWatchers;
 import io.paddock.server.ensemble.protocol.OperatorQuestion;
 import io.paddock.server.process.SystemErrors;
+import io.paddock.server.security.rules.FileRules;
 import io.paddock.server.storage.backup.Backups;
 import io.paddock.server.storage.backup.DryRunVerdict;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -27,6 +32,7 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
     private final Supplier<DescribeLoad.Reply> load;
     private final Supplier<DescribePurge.Reply> purge;
     private final Supplier<ListDenials.Reply> denials;
+    private final ServerGate gate;
 
     /** @param dryRun returns this server's verdict on a version of the uploaded backup, without blocking */
     public OwnAnswers(
@@ -35,7 +41,9 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
             LongFunction<DryRunVerdict> dryRun,
             Supplier<DescribeLoad.Reply> load,
             Supplier<DescribePurge.Reply> purge,
-            Supplier<ListDenials.Reply> denials) {
+            Supplier<ListDenials.Reply> denials,
+            ServerGate gate) {
+        this.gate = gate;
         this.denials = denials;
         this.purge = purge;
         this.overview = overview;
@@ -94,5 +102,22 @@ public final class OwnAnswers implements OperatorQuestion.Handler {
     @Override
     public ListDenials.Reply denials() {
         return denials.get();
+    }
+
+    @Override
+    public ListLogins.Reply logins(ListLogins question) {
+        return overview.logins(question, gate.access().rules());
+    }
+
+    @Override
+    public OptionalLong rulesFile() {
+        return gate.access().rules().own().stream()
+                .mapToLong(FileRules::checksum)
+                .findFirst();
+    }
+
+    @Override
+    public void bar(BarSession bar) {
+        gate.bar(bar);
     }
 }

@@ -44,11 +44,11 @@ final class QuotaSums {
         Namespaces labels = new Namespaces();
         PublishedTree tree = new PublishedTree(state);
         for (String root = rootAfter(""); !root.isEmpty(); root = rootAfter(root)) {
-            String label = labels.labelOf(root);
+            QuotaText limits = QuotaText.parse(tree.data(QuotaPaths.limitsOf(root)));
+            String label = limits.isStrict() ? root.substring(1) : labels.labelOf(root);
             BiConsumer<String, Long> adder =
                     (name, value) -> sums.computeIfAbsent("quota_" + name + "_per_namespace", first -> new TreeMap<>())
                             .merge(label, value, Long::sum);
-            QuotaText limits = QuotaText.parse(tree.data(QuotaPaths.limitsOf(root)));
             adder.accept("count_limit", limits.countHardLimit() >= 0 ? limits.countHardLimit() : limits.count());
             adder.accept("bytes_limit", limits.bytesHardLimit() >= 0 ? limits.bytesHardLimit() : limits.bytes());
             QuotaText usage = QuotaText.parse(tree.data(QuotaPaths.usageOf(root)));

@@ -1,14 +1,21 @@
 package io.paddock.server.admin.status;
 
+import io.paddock.acl.AclScheme;
+import io.paddock.acl.Identity;
 import io.paddock.clients.SessionClient;
 import io.paddock.compact.Texts;
+import io.paddock.server.client.ClientConnection;
 import io.paddock.server.client.ConnectionTable;
 import io.paddock.server.client.limit.ClientName;
 import io.paddock.server.ensemble.protocol.DescribeSession;
+import io.paddock.server.ensemble.protocol.ListLogins;
 import io.paddock.server.ensemble.protocol.ListWatchers;
 import io.paddock.server.ensemble.protocol.OperatorQuestion;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.AccessRules;
+import io.paddock.server.security.rules.Rule;
 import io.paddock.session.Session;
 import io.paddock.session.SessionTable;
 import io.paddock.watch.WatchedPaths;
@@ -17,9 +24,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
@@ -29,6 +38,8 @@ import java.util.stream.Stream;
  * lock only for moments, also if there are a million of them. Thread-safe.
  */
 public final class SessionOverview {
+
+    private static final int LOGINS_MAX = 50;
 
     private final PublishedState state;
     private final ConnectionTable connections;
@@ -70,6 +81,31 @@ public final class SessionOverview {
                         connection.remoteAddress() instanceof InetSocketAddress inet ? inet.getPort() : 0,
                         Math.max(0, System.currentTimeMillis() - connection.establishedMs()),
                         ClientName.usersOf(connection.pipeline().identities())));
+    }
+
+    /** Answers {@link ListLogins}. */
+    ListLogins.Reply logins(ListLogins question, AccessControl rules) {
+        int count = 0;
+        Set<Long> others = new HashSet<>();
+        for (ClientConnection connection : connections.all()) {
+            List<Identity> identities = rules.accepted(connection.pipeline().presented());
+            List<Identity> named = identities.stream()
+                    .filter(identity -> AccessRules.spellingsOf(identity).stream()
+                            .anyMatch(spelling -> Rule.nameOf(spelling).equals(question.client())))
+                    .toList();
+            if (!named.isEmpty() && !rules.isOperator(identities)) {
+                count++;
+                if (named.stream()
+                        .allMatch(login -> login.scheme().equals(AclScheme.DIGEST)
+                                && !question.passwords().contains(login.id()))) {
+                    others.add(connection.pipeline().sessionId());
+                }
+            }
+        }
+        return new ListLogins.Reply(
+                count,
+                others.size(),
+                clients(others::contains).limit(LOGINS_MAX).toList());
     }
 
     /** Returns the number of connections that a limit for this client matches. */

@@ -1,13 +1,18 @@
 package io.paddock.server.client.limit;
 
 import io.paddock.acl.Identity;
+import io.paddock.server.security.rules.AccessRules;
+import io.paddock.server.security.rules.Tenant;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The limits that this server enforces until they next change. Thread-safe; compared by identity. */
 public final class ActiveLimits {
@@ -22,8 +27,26 @@ public final class ActiveLimits {
     /** Has only sessions with ephemerals, of which blocked clients get no new ones. */
     private final Map<Long, Optional<ClientName>> blockedSessions = new ConcurrentHashMap<>();
 
+    /** There may be thousands, and none blocks. */
+    private final Map<ClientName, Pace> ofTenants = new HashMap<>();
+
     /** @param isExempt whether the configuration names a client as an operator */
     public ActiveLimits(List<ClientLimit> limits, Predicate<List<Identity>> isExempt, long nowNanos) {
+        this(limits, List.of(), isExempt, nowNanos);
+    }
+
+    /** Adds the rates of tenants. */
+    public ActiveLimits(
+            List<ClientLimit> limits, List<Tenant> tenants, Predicate<List<Identity>> isExempt, long nowNanos) {
+        for (Tenant tenant : tenants) {
+            if (tenant.limits().rate() > 0) {
+                Pace pace = new Pace(
+                        new ClientLimit(
+                                ClientName.of(tenant.login()), tenant.limits().rate(), 0),
+                        nowNanos);
+                AccessRules.spellingsOf(tenant.login()).forEach(login -> ofTenants.put(ClientName.of(login), pace));
+            }
+        }
         this.paces = limits.stream()
                 .sorted(Comparator.comparingInt(ClientLimit::rate))
                 .map(limit -> new Pace(limit, nowNanos))
@@ -33,10 +56,10 @@ public final class ActiveLimits {
 
     /** Returns whether there is no limit. */
     public boolean isEmpty() {
-        return paces.isEmpty();
+        return paces.isEmpty() && ofTenants.isEmpty();
     }
 
-    /** Returns the number of limits. */
+    /** Returns the number of limits, without those of tenants. */
     public int size() {
         return paces.size();
     }
@@ -48,9 +71,14 @@ public final class ActiveLimits {
 
     /** Returns the pace of the strictest limit that applies to a client. */
     public Optional<Pace> paceOf(List<Identity> identities) {
-        return paces.stream()
-                .filter(pace -> covers(pace.limit().client(), identities))
-                .findFirst();
+        return Stream.concat(
+                        paces.stream().filter(pace -> pace.limit().client().matches(identities)),
+                        identities.stream()
+                                .map(ClientName::of)
+                                .map(ofTenants::get)
+                                .filter(Objects::nonNull))
+                .min(Comparator.comparingInt(pace -> pace.limit().rate()))
+                .filter(pace -> !isExempt.test(identities));
     }
 
     /** Records the session of a blocked client, because a handshake shows no user. */

@@ -32,6 +32,11 @@ public record ClientName(String scheme, String id) {
         return Optional.of(new ClientName(parts[0], parts[1])).filter(ClientName::isLegal);
     }
 
+    /** Returns the name of an identity. */
+    public static ClientName of(Identity identity) {
+        return new ClientName(identity.scheme(), userOf(identity));
+    }
+
     private boolean isLegal() {
         if (scheme.equals(AclScheme.IP)) {
             return IpRange.isLegal(id);

@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.protocol;
 import io.paddock.clients.SessionClient;
 import io.paddock.server.storage.backup.DryRunVerdict;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** A question that a server asks on behalf of an operator. Only a started server answers it. */
 public sealed interface OperatorQuestion<R> extends Question<R>
@@ -14,6 +15,9 @@ public sealed interface OperatorQuestion<R> extends Question<R>
                 ListBackups,
                 DescribePurge,
                 ListDenials,
+                ListLogins,
+                DescribeRulesFile,
+                BarSession,
                 VerifyUpload {
     /** A list in a reply has at most so many elements. */
     int ITEMS_MAX = 1000;
@@ -46,6 +50,15 @@ public sealed interface OperatorQuestion<R> extends Question<R>
 
         /** Answers {@link ListDenials}. */
         ListDenials.Reply denials();
+
+        /** Answers {@link ListLogins}. */
+        ListLogins.Reply logins(ListLogins question);
+
+        /** Answers {@link DescribeRulesFile}. */
+        OptionalLong rulesFile();
+
+        /** Follows {@link BarSession}. */
+        void bar(BarSession bar);
 
         /** Answers {@link VerifyUpload}. */
         DryRunVerdict verdict(long version);

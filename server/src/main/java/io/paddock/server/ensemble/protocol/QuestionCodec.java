@@ -43,6 +43,9 @@ public final class QuestionCodec {
             case LOAD -> new DescribeLoad();
             case PURGE -> new DescribePurge();
             case DENIALS -> new ListDenials();
+            case LOGINS -> ListLogins.parse(subject);
+            case RULES_FILE -> new DescribeRulesFile();
+            case BAR -> BarSession.parse(subject);
             case TICKS -> ExchangeTicks.parse(subject);
             case BACKUPS -> new ListBackups();
             case RESTORE -> VerifyUpload.parse(subject);

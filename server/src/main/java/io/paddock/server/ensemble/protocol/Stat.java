@@ -84,8 +84,12 @@ public enum Stat {
     PURGE_PENDING("condition.purge_pending", ""),
     /** 1 while the background check for corruption cannot complete. */
     CHECK_FAILED("condition.check_failed", ""),
-    /** Is the same on servers with the same access rules. Missing without rules. */
+    /** Is the same on servers with the same file of access rules. Missing without a file. */
     ACCESS_RULES_CHECKSUM("condition.access_rules_checksum", ""),
+    /** That of the file whose rules the ensemble has stored, if any. */
+    ACCESS_RULES_STORED("condition.access_rules_stored", ""),
+    /** 1 while rules are enforced although strangers can connect as servers. Otherwise missing. */
+    ACCESS_RULES_OPEN_PEERS("condition.access_rules_open_peers", ""),
     /** 0 in trial mode, otherwise 1. Missing without rules, like the next. */
     ACCESS_RULES_ENFORCED("condition.access_rules_enforced", "access_rules_enforced"),
     /** 1 while the last change of their file is not in force. */

@@ -217,6 +217,7 @@ public final class Replica implements ReplicatedState {
         CoordinationMachine machine = CoordinationMachine.open(store);
         formats.require(machine.format());
         StateStore replaced = published.store();
+        published.rules().replacing(store, machine);
         published.lock().lockExclusive();
         try {
             published.replace(store, machine);

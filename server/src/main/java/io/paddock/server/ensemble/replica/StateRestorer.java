@@ -82,7 +82,7 @@ public final class StateRestorer {
      */
     boolean build(CoordinationMachine machine, StateStore current, ControlRecord.Restore restore, Path target)
             throws IOException {
-        CurrentTree tree = CurrentTree.in(current);
+        CurrentTree tree = CurrentTree.in(current, machine.format());
         long upload = UploadedFile.number(tree);
         if (!isRestorable(machine, tree, restore)) {
             refusal = "the upload was changed or deleted";

@@ -11,6 +11,7 @@ import io.paddock.server.security.auth.Authenticator;
 import io.paddock.server.security.auth.CertificateIdentity;
 import io.paddock.server.security.auth.Proof;
 import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.AccessRules;
 import io.paddock.tree.Bytes;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,12 +19,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The origin of a request. Requests with the same value share a session.
  *
  * @param address the IP address
- * @param proven the identities of the client's certificate
+ * @param proven the identities of the client's certificate, and the mark of a proxy
  * @param isSecure whether the client uses TLS
  * @param credentials {@code user:password}, or empty; {@link Bytes} does not print its contents
  */
@@ -46,7 +48,7 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
                     Failure.nameOf(ErrorCode.AUTH_FAILED),
                     "log in with a user and a password (HTTP Basic), or with a certificate that has a subject");
         }
-        return new Caller(request.client().getAddress(), proven, request.isSecure(), credentials);
+        return new Caller(request.client().getAddress(), marked(proven, request), request.isSecure(), credentials);
     }
 
     /**
@@ -67,7 +69,13 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
         }
         // Each character of a header is one of its bytes.
         Bytes credentials = hasPassword ? Bytes.of(words[1].getBytes(StandardCharsets.ISO_8859_1)) : Bytes.EMPTY;
-        return new Caller(request.client().getAddress(), proven, request.isSecure(), credentials);
+        return new Caller(request.client().getAddress(), marked(proven, request), request.isSecure(), credentials);
+    }
+
+    private static List<Identity> marked(List<Identity> proven, HttpRequest request) {
+        return request.isProxied()
+                ? Stream.concat(proven.stream(), Stream.of(AccessRules.PROXIED)).toList()
+                : proven;
     }
 
     /**
@@ -83,6 +91,14 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
 
     /** Returns the identities that decide what the caller may do, as for every other client. */
     List<Identity> identities(ClientGate gate) throws Failure {
+        List<Identity> identities = gate.access().rules().accepted(presented(gate));
+        if (!gate.access().suffices(identities)) {
+            throw Failure.of(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
+        }
+        return identities;
+    }
+
+    private List<Identity> presented(ClientGate gate) throws Failure {
         ClientOrigin origin = origin();
         List<Identity> identities = new ArrayList<>(origin.identities());
         if (credentials.length() > 0) {
@@ -93,9 +109,6 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
             }
             identities.addAll(proof.identities());
         }
-        if (!gate.access().suffices(identities)) {
-            throw Failure.of(ErrorCode.SESSION_CLOSED_REQUIRE_SASL_AUTH);
-        }
         if (gate.skipsAcl()) {
             identities.add(AccessPolicy.UNCHECKED);
         }
@@ -105,7 +118,7 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
     /** Fails if no access rule applies to the caller, which then gets no session. */
     void requireGrant(ClientGate gate) throws Failure {
         AccessControl rules = gate.access().rules();
-        if (rules.isOn() && !rules.of(identities(gate)).permitsAnything()) {
+        if (rules.isOn() && !rules.of(presented(gate)).permitsAnything()) {
             throw new Failure(
                     Failure.LOGIN,
                     Failure.nameOf(ErrorCode.AUTH_FAILED),

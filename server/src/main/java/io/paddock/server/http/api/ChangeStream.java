@@ -43,6 +43,12 @@ final class ChangeStream {
         if (begin.isBefore(feed.oldest())) {
             throw lost();
         }
+        if (begin.isBefore(exchange.grantBegin(path))) {
+            throw new Failure(
+                    GONE,
+                    CHANGES_GONE,
+                    "these changes are older than your grant; read the tree again, and follow from there");
+        }
         Subscription subscription = new Subscription(path, exchange.identities(), begin);
         // Otherwise everybody could read the values that were deleted long ago, which needs trust in the past too.
         if (!feed.hasOnlyRecentChanges(subscription, now, System.currentTimeMillis()) && !exchange.isTrusted()) {

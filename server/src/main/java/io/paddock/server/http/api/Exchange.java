@@ -311,8 +311,9 @@ final class Exchange implements AutoCloseable {
      * too, if the caller has sent a request before.
      */
     ChildNames.Found children(String path, String after, int limit) throws Failure {
-        return access().permits(Permission.READ, path)
-                ? server.children().after(path, after, limit, identities())
+        ClientAccess access = access();
+        return access.permitsChildrenOf(path)
+                ? server.children().after(path, after, limit, identities(), access)
                 : new ChildNames.Found(ErrorCode.NO_AUTH, List.of(), false);
     }
 
@@ -330,11 +331,16 @@ final class Exchange implements AutoCloseable {
         return path;
     }
 
-    /** Returns a test of whether the access rules no longer let the caller read a subtree. */
+    /** Returns the place before which the caller had no grant for a subtree, and so must see no change. */
+    Cursor grantBegin(String path) throws Failure {
+        return Cursor.after(access().readsSinceZxid(path));
+    }
+
+    /** Returns a test of whether the access rules no longer let the caller read a subtree, or its login has changed. */
     BooleanSupplier grantEnd(String path) throws Failure {
         AccessControl rules = server.gate().access().rules();
         List<Identity> caller = identities();
-        return () -> !rules.of(caller).permits(Permission.READ, path);
+        return () -> !rules.accepted(caller).equals(caller) || !rules.of(caller).permits(Permission.READ, path);
     }
 
     /** Returns the permissions of the caller on a znode, or nothing if it does not exist. */

@@ -96,6 +96,7 @@ final class OpenApi {
         ZnodeSchemas.addTo(all);
         PastRoutes.addSchemasTo(all);
         EnsembleSchemas.addTo(all);
+        TenantRoutes.addSchemasTo(all);
         Map<String, Object> schemas = new TreeMap<>();
         all.forEach((name, schema) -> schemas.put(name, schema.fields()));
         Map<String, Object> components = new LinkedHashMap<>();

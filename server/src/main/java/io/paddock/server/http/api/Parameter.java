@@ -6,6 +6,9 @@ import java.util.List;
 enum Parameter {
     PATH(Place.PATH, "path", Type.TEXT, "The path of the znode without the first slash, percent-encoded."),
     SESSION(Place.PATH, "session", Type.TEXT, "The id of the session, such as 0x100000a1b2c0003."),
+    TENANT(Place.PATH, "tenant", Type.TEXT, "The name of the tenant."),
+    NOW(Place.QUERY, "now", Type.FLAG, "Ends the old password even if clients still use it."),
+    DELETE_DATA(Place.QUERY, "deleteData", Type.FLAG, "Also deletes the root of the tenant with its descendants."),
     CLIENT(Place.QUERY, "client", Type.TEXT, "The user or address range, such as digest:shop or ip:10.1.0.0/16."),
     LINEARIZABLE(
             Place.QUERY,

@@ -30,13 +30,18 @@ final class Revisions {
             throw ChangeStream.unavailable();
         }
         boolean isTrusted = exchange.isTrusted();
+        Cursor grantBegin = exchange.grantBegin(path);
         exchange.awaitTurnForLongReply();
         RecentChanges page = feed.readBackwards(new Subscription(path, exchange.identities(), until), limit);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put(
                 "changes",
-                page.changes().stream().map(isTrusted ? ChangeEvents::fields : ChangeEvents::fieldsWithoutData));
-        fields.put("next", page.next().map(Cursor::toString).orElse(null));
+                page.changes().stream()
+                        .filter(change -> grantBegin.isBefore(change.at()))
+                        .map(isTrusted ? ChangeEvents::fields : ChangeEvents::fieldsWithoutData));
+        fields.put(
+                "next",
+                page.next().filter(grantBegin::isBefore).map(Cursor::toString).orElse(null));
         return Json.reply(200, fields, Map.of());
     }
 }

@@ -39,7 +39,8 @@ final class Routes {
                         leases(),
                         changes(),
                         PastRoutes.all(),
-                        EnsembleRoutes.all())
+                        EnsembleRoutes.all(),
+                        TenantRoutes.all())
                 .flatMap(List::stream)
                 .toList();
     }

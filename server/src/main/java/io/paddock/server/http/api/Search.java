@@ -62,7 +62,10 @@ final class Search {
     }
 
     static HttpReply run(Exchange exchange) throws Failure {
-        String root = exchange.readablePath();
+        String root = exchange.path(false);
+        if (!exchange.access().permitsChildrenOf(root)) {
+            throw Failure.of(ErrorCode.NO_AUTH);
+        }
         String wanted = exchange.text(Parameter.NAME)
                 .orElseThrow(() -> Failure.badRequest("set the parameter name to a part of the znode's name"));
         int limit = exchange.number(Parameter.LIMIT, 1, LIMIT_MAX)

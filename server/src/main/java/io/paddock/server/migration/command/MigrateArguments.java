@@ -22,6 +22,7 @@ public record MigrateArguments(Step step, String configFile, Map<String, String>
     static final String STOP = "--stop";
     static final String FOREGROUND = "--foreground";
     static final String WITHOUT_DATA = "--without-data";
+    static final String WITHOUT_RULES = "--without-rules";
     static final String USER = "--zookeeper-user";
     static final String FLAGS = "--zookeeper-flags";
     static final String DISABLED = "--zookeeper-is-disabled";
@@ -42,7 +43,7 @@ public record MigrateArguments(Step step, String configFile, Map<String, String>
                 case CHECK -> Set.of();
                 case PREPARE -> Set.of(FOREGROUND);
                 case SWITCH -> Set.of(FOREGROUND, STOP, DISABLED);
-                case BACK -> Set.of(WITHOUT_DATA, USER, FLAGS);
+                case BACK -> Set.of(WITHOUT_DATA, WITHOUT_RULES, USER, FLAGS);
                 case FINALIZE -> Set.of(DISABLED);
             };
         }

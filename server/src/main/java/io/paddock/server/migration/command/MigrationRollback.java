@@ -22,6 +22,11 @@ import io.paddock.server.migration.AcceptorState;
 import io.paddock.server.migration.RunningZooKeeper;
 import io.paddock.server.migration.StateId;
 import io.paddock.server.migration.TakeoverFiles;
+import io.paddock.server.security.auth.AccessPolicy;
+import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.FileRules;
+import io.paddock.server.security.rules.RuleBook;
+import io.paddock.server.security.rules.RuleRecords;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.DirectoryLock;
@@ -78,6 +83,8 @@ final class MigrationRollback {
     /** Empty until ZooKeeper has been asked. Asking again after the dry run would lengthen the pause. */
     private String loadProof = "";
 
+    private boolean mayDropRules;
+
     MigrationRollback(ServerConfig config, ZooKeeperProfile zooKeeper, FatalHandler fatal) {
         this.zooKeeper = zooKeeper;
         this.config = config;
@@ -87,6 +94,11 @@ final class MigrationRollback {
         this.fence = new Fence(folders);
         this.takeover = new TakeoverFiles(data);
         this.export = new ZooKeeperExport(folders);
+    }
+
+    /** Accepts that ZooKeeper enforces no access rules. */
+    void dropRules() {
+        mayDropRules = true;
     }
 
     /** Fails if {@link #run} would, while the server still runs. Changes none of its files. */
@@ -248,12 +260,27 @@ final class MigrationRollback {
                     copy, copy.trialStore(), opener::open, config.storage().skippedEntries())) {
                 LogEnd end = RaftNode.applyWholeLog(raft(copy), replica, SnapshotFiles.open(copy.checkpoints()));
                 requireSameVoters(end, raft);
+                requireNoRules(replica);
                 zooKeeper.requireSameLayout(config);
                 requireLoadable(replica, copy.root().resolve("snapshot"));
                 return use.apply(replica, end);
             }
         } catch (DamagedLogException | StoreException damaged) {
             throw new UnusableData(String.valueOf(damaged.getMessage()));
+        }
+    }
+
+    private void requireNoRules(LogReplayer replica) throws IOException {
+        if (mayDropRules) {
+            return;
+        }
+        RuleBook stored = RuleRecords.in(replica.store()).book();
+        Optional<FileRules> own = new AccessControl(config, AccessPolicy::isPrivileged, () -> {}).own();
+        if (stored.with(stored.file().or(() -> own)).protectsAnything()) {
+            throw new IOException(
+                    "ZooKeeper knows neither access rules nor tenants. It would give every client each znode that"
+                            + " no ACL protects, and accept the passwords that ACLs name, also revoked ones. To accept that, add "
+                            + MigrateArguments.WITHOUT_RULES);
         }
     }
 

@@ -166,6 +166,9 @@ public final class MigrationSteps {
     /** Stops Paddock, if a dry run succeeds, and gives its data to ZooKeeper. */
     public void goBack(FatalHandler fatal) throws IOException, InterruptedException {
         MigrationRollback back = new MigrationRollback(config, ZooKeeperProfile.read(files, arguments), fatal);
+        if (arguments.has(MigrateArguments.WITHOUT_RULES)) {
+            back.dropRules();
+        }
         boolean mayLeaveEmpty = arguments.has(MigrateArguments.WITHOUT_DATA);
         if (DirectoryLock.isHeld(files.data().root())) {
             try {

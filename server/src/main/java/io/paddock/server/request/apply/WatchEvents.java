@@ -2,11 +2,11 @@ package io.paddock.server.request.apply;
 
 import io.paddock.outcome.Change;
 import io.paddock.outcome.Outcome;
-import io.paddock.path.ZnodePath;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.state.ClientWakeups;
+import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.request.wire.Outbox;
 import io.paddock.server.request.wire.ReplyWriter;
 import io.paddock.watch.WatchTable;
@@ -21,25 +21,25 @@ final class WatchEvents {
     private final WatchTable<ConnectedClient> watches;
     private final ClientWakeups wakeups;
     private final ServerStatistics statistics;
-    private final Runnable onClientLimits;
+    private final Consumer<String> onReserved;
 
-    /** @param onClientLimits the watch of this server itself, on {@link ZnodePath#CLIENT_LIMITS} */
+    /** @param onReserved the watch of this server itself, on the znodes below {@link OperatorPaths#ROOT} */
     WatchEvents(
             WatchTable<ConnectedClient> watches,
             ClientWakeups wakeups,
             ServerStatistics statistics,
-            Runnable onClientLimits) {
+            Consumer<String> onReserved) {
         this.watches = watches;
         this.wakeups = wakeups;
         this.statistics = statistics;
-        this.onClientLimits = onClientLimits;
+        this.onReserved = onReserved;
     }
 
     /** Queues the events for the changes of an outcome. */
     void send(Outcome outcome) {
         for (Change change : outcome.changes()) {
-            if (change.path().equals(ZnodePath.CLIENT_LIMITS)) {
-                onClientLimits.run();
+            if (change.path().startsWith(OperatorPaths.ROOT)) {
+                onReserved.accept(change.path());
             }
             int notified = watches.trigger(change, new Sender(change));
             if (notified > 0) {

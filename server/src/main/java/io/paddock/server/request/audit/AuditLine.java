@@ -5,6 +5,7 @@ import io.paddock.acl.AclScheme;
 import io.paddock.acl.DigestIds;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
+import io.paddock.server.security.rules.AccessRules;
 import io.paddock.tree.CreateMode;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +20,8 @@ import java.util.stream.Collectors;
  */
 public record AuditLine(String text) {
 
-    private static final Set<String> NAMELESS = Set.of(AclScheme.SUPER, AclScheme.ANY_SASL);
+    private static final Set<String> NAMELESS =
+            Set.of(AclScheme.SUPER, AclScheme.ANY_SASL, AclScheme.DIGEST_USER, AccessRules.PROXIED.scheme());
     private static final Pattern CONTROLS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
     private static final int EXCERPT_CHARS = 100;
 

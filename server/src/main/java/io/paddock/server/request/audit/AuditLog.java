@@ -109,6 +109,15 @@ public final class AuditLog {
                 .ended("invoked"));
     }
 
+    /** Logs that this server has stored the access rules of its file for the ensemble. */
+    public void rulesStored(int count, String mode) {
+        write(AuditLine.of()
+                .with("user", serverUser)
+                .with("operation", "rules-file")
+                .with("argument", count + " rules, mode " + mode)
+                .ended(SUCCESS));
+    }
+
     /** Logs that a session has ended with its ephemerals. */
     public void sessionEnded(Outcome outcome) {
         if (executor.isEmpty()) {
@@ -133,7 +142,7 @@ public final class AuditLog {
      * @param error why the request failed; empty if it did not
      */
     public void operatorAsked(Call.Operate request, long session, List<Identity> client, String rights, String error) {
-        operatorAsked(lineOf(session, client), request.request().word(), request.argument(), rights, error);
+        operatorAsked(lineOf(session, client), request.request().word(), request.shownArgument(), rights, error);
     }
 
     /** Logs a command of the AdminServer, which has no session, like a request that only operators may send. */

@@ -60,6 +60,9 @@ public interface ClientLink {
         return true;
     }
 
+    /** Reports a request that an ACL has denied. The caller holds the publish lock. */
+    default void deniedByAcl(Call call) {}
+
     /** Takes the one-shot watches that an event without a grant has used up. The caller holds the publish lock. */
     default void withhold(Call.SetWatches watches) {}
 

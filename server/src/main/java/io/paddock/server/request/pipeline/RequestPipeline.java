@@ -4,6 +4,7 @@ import io.paddock.acl.AccessCheck;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.command.Command;
+import io.paddock.compact.Texts;
 import io.paddock.outcome.Change;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
@@ -30,9 +31,14 @@ import io.paddock.store.ReadView;
 import io.paddock.tree.Bytes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.StreamSupport;
 
 /**
  * Processes the requests of one connection in order.
@@ -61,7 +67,9 @@ public final class RequestPipeline implements ConnectedClient {
     private final ConnectionStatistics statistics = new ConnectionStatistics();
     private final ClientSilence silence = new ClientSilence(System.nanoTime());
 
+    private volatile List<Identity> presented;
     private volatile List<Identity> identities;
+    private UnaryOperator<List<Identity>> acceptance = UnaryOperator.identity();
     private volatile long sessionId;
     private volatile int timeoutMs;
     private boolean connectsWithReadOnly;
@@ -95,7 +103,8 @@ public final class RequestPipeline implements ConnectedClient {
         this.loop = link.loop();
         this.outbox = outbox;
         this.owner = owner;
-        this.identities = List.copyOf(identities);
+        this.presented = List.copyOf(identities);
+        this.identities = presented;
     }
 
     @Override
@@ -113,9 +122,21 @@ public final class RequestPipeline implements ConnectedClient {
         return timeoutMs;
     }
 
-    /** Returns the identities that the client has proven. Thread-safe. */
+    /** Returns the identities that the client has proven, and that count. Thread-safe. */
     public List<Identity> identities() {
         return identities;
+    }
+
+    /** Returns all identities that the client has proven, including the logins that a tenant has lost. Thread-safe. */
+    public List<Identity> presented() {
+        return presented;
+    }
+
+    /** Sets the function that selects the identities that count, and applies it. */
+    public void acceptWith(UnaryOperator<List<Identity>> function) {
+        assert link.inEventLoop();
+        acceptance = function;
+        identities = function.apply(presented);
     }
 
     /** Returns the clock of the client's silence. */
@@ -174,21 +195,22 @@ public final class RequestPipeline implements ConnectedClient {
      */
     public boolean addIdentity(Identity identity) {
         assert link.inEventLoop();
-        if (identities.contains(identity)) {
+        if (presented.contains(identity)) {
             return true;
         }
         if (isTooMuch(identity) || !lasting.prove(chars(identity))) {
             return false;
         }
-        List<Identity> more = new ArrayList<>(identities);
+        List<Identity> more = new ArrayList<>(presented);
         more.add(identity);
-        identities = List.copyOf(more);
+        presented = List.copyOf(more);
+        identities = acceptance.apply(presented);
         return true;
     }
 
     /** Returns whether a further identity exceeds the limit of a connection, however much memory is free. */
     public boolean isTooMuch(Identity identity) {
-        return identities.stream().mapToInt(RequestPipeline::chars).sum() + chars(identity) > IDENTITY_CHARS_MAX;
+        return presented.stream().mapToInt(RequestPipeline::chars).sum() + chars(identity) > IDENTITY_CHARS_MAX;
     }
 
     private static int chars(Identity identity) {
@@ -242,6 +264,31 @@ public final class RequestPipeline implements ConnectedClient {
         parts.state().lock().lockShared();
         try {
             return parts.state().sessions().ephemeralCount(session) > 0;
+        } finally {
+            parts.state().lock().unlockShared();
+        }
+    }
+
+    /** Returns the first ephemeral of this connection's session that passes a test. */
+    public Optional<String> findEphemeral(Predicate<String> test) {
+        Texts paths;
+        parts.state().lock().lockShared();
+        try {
+            paths = parts.state().sessions().ephemeralPaths(sessionId);
+        } finally {
+            parts.state().lock().unlockShared();
+        }
+        return StreamSupport.stream(paths.spliterator(), false).filter(test).findFirst();
+    }
+
+    /** Returns the timeout of a session that ZooKeeper has created, whose password anybody can compute from its id. */
+    public OptionalInt inheritedTimeoutMs(long session) {
+        parts.state().lock().lockShared();
+        try {
+            Session known = parts.state().sessions().find(session);
+            return known.exists() && known.password().equals(Session.passwordInZooKeeper(session))
+                    ? OptionalInt.of(known.timeoutMs())
+                    : OptionalInt.empty();
         } finally {
             parts.state().lock().unlockShared();
         }
@@ -386,6 +433,11 @@ public final class RequestPipeline implements ConnectedClient {
     }
 
     @Override
+    public void deniedByAcl(Call call) {
+        link.deniedByAcl(call);
+    }
+
+    @Override
     public Room roomFor(long bytes) {
         return queue.roomFor(bytes);
     }
@@ -426,6 +478,9 @@ public final class RequestPipeline implements ConnectedClient {
             return;
         }
         RequestAudit.completed(parts.audit(), write, outcome, isClosed);
+        if (outcome.error() == ErrorCode.NO_AUTH) {
+            link.deniedByAcl(write.call());
+        }
         if (write.opCode() == OpCode.CLOSE_SESSION && outcome.error() == ErrorCode.SESSION_MOVED) {
             closeMoved(write);
             return;

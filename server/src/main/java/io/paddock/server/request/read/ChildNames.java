@@ -5,6 +5,7 @@ import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.security.rules.ClientAccess;
 import io.paddock.store.ColdKey;
 import io.paddock.store.NamePage;
 import io.paddock.store.NamePage.Child;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -25,6 +27,7 @@ import java.util.function.Supplier;
  */
 public final class ChildNames {
 
+    private static final int FILTERED_AT_ONCE = 1000;
     private static final NamePage NONE = new NamePage(List.of(), Optional.empty());
 
     private final PublishedState state;
@@ -60,20 +63,25 @@ public final class ChildNames {
      * @param after empty for the first names
      * @param limit the number of children; there are fewer only if no others follow, or if the names are very long
      * @param identities decide whether the client may read them
+     * @param access decides which of them it sees
      */
-    public Found after(String path, String after, int limit, List<Identity> identities) {
+    public Found after(String path, String after, int limit, List<Identity> identities, ClientAccess access) {
+        Optional<Predicate<String>> filter = access.filterFor(path);
         List<Child> found = new ArrayList<>();
         Optional<String> begin = Optional.of(after);
         long chars = 0;
         while (begin.isPresent() && found.size() < limit && chars < NamePage.CHARS_ENOUGH) {
             String last = begin.get();
-            int missing = limit - found.size();
+            int missing = filter.isPresent() ? FILTERED_AT_ONCE : limit - found.size();
             Part part = state.read(store -> read(store, path, identities, () -> store.loadNames(path, last, missing)));
             if (part.error() != ErrorCode.OK) {
                 return new Found(part.error(), List.of(), false);
             }
-            found.addAll(part.page().children());
-            chars += NamePage.charsOf(part.page().children());
+            List<Child> shown = part.page().children().stream()
+                    .filter(child -> ReadPaths.isShown(path, child.name(), filter))
+                    .toList();
+            found.addAll(shown);
+            chars += NamePage.charsOf(shown);
             begin = part.page().end();
         }
         return new Found(

@@ -25,6 +25,7 @@ import io.paddock.server.request.wire.Outbox;
 import io.paddock.server.request.wire.Query;
 import io.paddock.server.request.wire.ReplyWriter;
 import io.paddock.server.security.auth.AccessPolicy;
+import io.paddock.server.security.rules.AccessRules;
 import io.paddock.session.Session;
 import io.paddock.store.ColdKey;
 import io.paddock.store.ReadView;
@@ -200,7 +201,7 @@ public final class ClientReads {
             return missing(ColdKey.Part.ZNODE, call.path());
         }
         Znode znode = features.overAt(call.path(), found.get());
-        if (znode.exists() && (read.opCode() != OpCode.EXISTS || !mayRead(znode, read))) {
+        if (znode.exists() && !mayRead(znode, read)) {
             return error(read, ErrorCode.NO_AUTH);
         }
         if (call.watch() && !watch(call.path(), WatchKind.DATA)) {
@@ -221,6 +222,9 @@ public final class ClientReads {
         }
         Znode znode = features.overAt(call.path(), found.get().znode());
         ErrorCode refusal = refusal(znode, read);
+        if (refusal == ErrorCode.OK && call.isOnlyForEmpty() && znode.stat().dataLength() > 0) {
+            return error(read, ErrorCode.NO_AUTH);
+        }
         if (refusal == ErrorCode.OK && znode.stat().dataLength() >= BodyWriter.LONG_BYTES) {
             Room room = client.roomFor(znode.stat().dataLength());
             if (room == Room.LATER) {
@@ -268,16 +272,17 @@ public final class ClientReads {
             return error(read, refusal);
         }
         boolean areFeatures = features.isAt(call.path(), found.get());
-        Optional<Texts> children = areFeatures ? Optional.of(Texts.NONE) : view.children(ReadPaths.normal(call.path()));
-        if (children.isEmpty()) {
+        Optional<Texts> all = areFeatures ? Optional.of(Texts.NONE) : view.children(ReadPaths.normal(call.path()));
+        if (all.isEmpty()) {
             return missing(ColdKey.Part.CHILDREN, call.path());
         }
+        Texts children = ReadPaths.shown(call.path(), all.get(), call.filter());
         if (call.watch() && !watch(call.path(), WatchKind.CHILDREN)) {
             return withoutMemory(read);
         }
-        statistics.namespaces().read(call.path(), children.get().utf8Bytes());
-        client.sends(call.path(), BodyWriter.bytesOf(children.get()));
-        return reply(read, new ChildrenBody(children.get(), call.withStat(), znode.stat()));
+        statistics.namespaces().read(call.path(), children.utf8Bytes());
+        client.sends(call.path(), BodyWriter.bytesOf(children));
+        return reply(read, new ChildrenBody(children, call.withStat(), znode.stat()));
     }
 
     private UnloadedRecords getAcl(PendingRequest read, Call.GetAcl call, ReadView view) {
@@ -345,6 +350,8 @@ public final class ClientReads {
     private static List<Identity> shown(List<Identity> identities) {
         return identities.stream()
                 .filter(identity -> !identity.equals(AccessPolicy.UNCHECKED)
+                        && !identity.equals(AccessRules.PROXIED)
+                        && !identity.scheme().equals(AclScheme.DIGEST_USER)
                         && !identity.scheme().equals(AclScheme.ANY_SASL))
                 .map(ClientReads::shown)
                 .toList();
@@ -470,15 +477,19 @@ public final class ClientReads {
         return true;
     }
 
-    private static ErrorCode refusal(Znode znode, PendingRequest read) {
+    private ErrorCode refusal(Znode znode, PendingRequest read) {
         if (!znode.exists()) {
             return ErrorCode.NO_NODE;
         }
         return mayRead(znode, read) ? ErrorCode.OK : ErrorCode.NO_AUTH;
     }
 
-    private static boolean mayRead(Znode znode, PendingRequest read) {
-        return AccessCheck.allows(znode.acl(), Permission.READ, read.identities());
+    private boolean mayRead(Znode znode, PendingRequest read) {
+        boolean mayRead = AccessCheck.allows(znode.acl(), Permission.READ, read.identities());
+        if (!mayRead) {
+            client.deniedByAcl(read.call());
+        }
+        return mayRead;
     }
 
     private UnloadedRecords error(PendingRequest read, ErrorCode error) {

@@ -83,6 +83,10 @@ final class ManyReads implements ReplyWriter.Body {
         ErrorCode refusal = refusals.apply(znode);
         if (refusal != ErrorCode.OK) {
             contents[part] = refusal;
+        } else if (parts.get(part) instanceof Call.GetData get
+                && get.isOnlyForEmpty()
+                && znode.stat().dataLength() > 0) {
+            contents[part] = ErrorCode.NO_AUTH;
         } else if (isData ? path.equals(ServerFeatures.PATH) : features.isAt(path, found)) {
             contents[part] = isData ? features.data(found) : Texts.NONE;
         } else {
@@ -102,7 +106,9 @@ final class ManyReads implements ReplyWriter.Body {
             if (contents[i] == null) {
                 String path = path(parts.get(i));
                 boolean isData = parts.get(i) instanceof Call.GetData;
-                Optional<?> found = isData ? view.data(path) : view.children(path);
+                Optional<?> found = parts.get(i) instanceof Call.GetChildren list
+                        ? view.children(path).map(names -> ReadPaths.shown(path, names, list.filter()))
+                        : view.data(path);
                 if (found.isPresent()) {
                     contents[i] = found.get();
                 } else {

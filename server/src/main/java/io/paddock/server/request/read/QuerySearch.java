@@ -86,11 +86,15 @@ final class QuerySearch {
         if (!znode.exists()) {
             return NO_NODE;
         }
-        if (!mayRead(znode)) {
+        if (!mayRead(znode)
+                || (query instanceof Query.Data data
+                        && data.isOnlyForEmpty()
+                        && znode.stat().dataLength() > 0)) {
             return NO_AUTH;
         }
         if (query instanceof Query.Children children) {
             return names(path, znode)
+                    .map(names -> ReadPaths.shown(path, names, children.access().filterFor(path)))
                     .map(names -> children(children, path, znode, names))
                     .orElse(INCOMPLETE);
         }
@@ -116,7 +120,7 @@ final class QuerySearch {
             if (!hasRoom()) {
                 return INCOMPLETE;
             }
-            if (child.isPresent() && !mayRead(child.get())) {
+            if (child.isPresent() && (!mayRead(child.get()) || hidesData(query, childPath, child.get()))) {
                 return NO_AUTH;
             }
             if (child.isPresent() && query.filter().accepts(child.get().stat())) {
@@ -130,6 +134,13 @@ final class QuerySearch {
             }
         }
         return new Finding.Children(listed, parent.stat(), stats, data);
+    }
+
+    private static boolean hidesData(Query.Children query, String path, Znode child) {
+        return query.withData()
+                && child.stat().dataLength() > 0
+                && query.access().isEnforced()
+                && !query.access().reads(path);
     }
 
     private Finding descendants(Parent top, long limit) {

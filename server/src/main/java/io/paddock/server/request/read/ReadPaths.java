@@ -1,10 +1,15 @@
 package io.paddock.server.request.read;
 
+import io.paddock.compact.TextSet;
+import io.paddock.compact.Texts;
+import io.paddock.path.ZnodePath;
 import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.store.ColdKey;
 import io.paddock.store.ReadView;
 import io.paddock.tree.Znode;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Interprets paths in reads. Like ZooKeeper 3.9.5, reads do not validate paths: a znode with an invalid path does not
@@ -31,6 +36,25 @@ public final class ReadPaths {
     /** For reads, the empty path is the root (ZooKeeper 3.9.5). */
     static String normal(String path) {
         return path.isEmpty() ? "/" : path;
+    }
+
+    /** Returns the children that a listing shows. A walk through the whole tree would fail at the stored access rules. */
+    static Texts shown(String parent, Texts names, Optional<Predicate<String>> filter) {
+        if (filter.isEmpty() && !parent.equals(OperatorPaths.ROOT)) {
+            return names;
+        }
+        TextSet shown = new TextSet();
+        for (String name : names) {
+            if (isShown(parent, name, filter)) {
+                shown.add(name);
+            }
+        }
+        return shown;
+    }
+
+    static boolean isShown(String parent, String name, Optional<Predicate<String>> filter) {
+        boolean isOfRules = parent.equals(OperatorPaths.ROOT) && name.equals(ZnodePath.nameOf(ZnodePath.RULES));
+        return !isOfRules && (filter.isEmpty() || filter.get().test(name));
     }
 
     /** Returns the record that {@code call} needs, if it needs only one. */

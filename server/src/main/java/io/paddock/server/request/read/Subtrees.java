@@ -72,7 +72,7 @@ public final class Subtrees {
         public boolean take(String path, Znode znode, Bytes data) {
             znodes++;
             bytes += path.length() + data.length() + znode.acl().heapBytes();
-            if (!path.equals(root) && !readable.contains(ZnodePath.parentOf(path))) {
+            if (!path.equals(root) && (!readable.contains(ZnodePath.parentOf(path)) || path.equals(ZnodePath.RULES))) {
                 return fits();
             }
             if (AccessCheck.allows(znode.acl(), Permission.READ, identities)) {

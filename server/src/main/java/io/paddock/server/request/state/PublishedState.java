@@ -5,6 +5,7 @@ import io.paddock.command.Command;
 import io.paddock.command.Request;
 import io.paddock.machine.CoordinationMachine;
 import io.paddock.machine.Cost;
+import io.paddock.path.ZnodePath;
 import io.paddock.server.request.ConnectedClient;
 import io.paddock.session.SessionTable;
 import io.paddock.store.ColdKey;
@@ -50,6 +51,8 @@ public final class PublishedState {
     private volatile long zxid;
 
     private volatile Runnable limitsListener = () -> {};
+
+    private volatile RuleFollower rules = RuleFollower.NONE;
 
     /** @param budget counts the memory of watches and of the state machine's tables */
     public PublishedState(StateStore store, CoordinationMachine machine, MemoryBudget budget) {
@@ -138,9 +141,23 @@ public final class PublishedState {
         limitsListener = listener;
     }
 
-    /** Called when the znode with the client limits has changed. */
-    public void clientLimitsChanged() {
-        limitsListener.run();
+    /** Sets the part that follows the stored access rules. Call it before Raft starts. */
+    public void followRules(RuleFollower follower) {
+        rules = follower;
+    }
+
+    /** Returns that part. */
+    public RuleFollower rules() {
+        return rules;
+    }
+
+    /** Called under the lock when a znode below {@code /zookeeper/paddock} has changed. */
+    public void reservedChanged(String path) {
+        if (path.equals(ZnodePath.CLIENT_LIMITS)) {
+            limitsListener.run();
+        } else if (ZnodePath.isWithin(path, ZnodePath.RULES)) {
+            rules.changed(path);
+        }
     }
 
     /** Returns the digests of recent entries. */

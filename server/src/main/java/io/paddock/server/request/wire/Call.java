@@ -5,6 +5,7 @@ import io.paddock.outcome.ErrorCode;
 import io.paddock.tree.Bytes;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** A decoded request of a client, which has not been checked. */
 public sealed interface Call {
@@ -121,6 +122,18 @@ public sealed interface Call {
             this(request, argument, new Command.Sync());
         }
 
+        /** Returns the argument for logs. Only the first line of a change of a tenant is free of passwords. */
+        public String shownArgument() {
+            return request == ReservedRequest.CHANGE_TENANT
+                    ? argument.lines().findFirst().orElse("")
+                    : argument;
+        }
+
+        @Override
+        public String toString() {
+            return request + " " + shownArgument();
+        }
+
         @Override
         public Kind kind() {
             return Kind.OPERATE;
@@ -132,7 +145,7 @@ public sealed interface Call {
         }
     }
 
-    /** Opcode 3. In place of a getData that lacks a grant, it fails with NoNode or NoAuth. */
+    /** Opcode 3. */
     record Exists(String path, boolean watch) implements Call {
         @Override
         public Kind kind() {
@@ -140,16 +153,35 @@ public sealed interface Call {
         }
     }
 
-    /** Opcode 4. */
-    record GetData(String path, boolean watch) implements Call {
+    /**
+     * Opcode 4.
+     *
+     * @param isOnlyForEmpty whether the access rules show only the stat, so that any data makes it fail with NoAuth
+     */
+    record GetData(String path, boolean watch, boolean isOnlyForEmpty) implements Call {
+        /** Creates one as it arrives. */
+        public GetData(String path, boolean watch) {
+            this(path, watch, false);
+        }
+
         @Override
         public Kind kind() {
             return Kind.GET_DATA;
         }
     }
 
-    /** Opcodes 8 and, with the stat, 12. */
-    record GetChildren(String path, boolean watch, boolean withStat) implements Call {
+    /**
+     * Opcodes 8 and, with the stat, 12.
+     *
+     * @param filter the names that the access rules show, if they hide any
+     */
+    record GetChildren(String path, boolean watch, boolean withStat, Optional<Predicate<String>> filter)
+            implements Call {
+        /** Creates one as it arrives. */
+        public GetChildren(String path, boolean watch, boolean withStat) {
+            this(path, watch, withStat, Optional.empty());
+        }
+
         @Override
         public Kind kind() {
             return Kind.GET_CHILDREN;

@@ -75,7 +75,8 @@ public final class OperatorPaths {
         if (!path.startsWith(ZnodePath.ZOOKEEPER)) {
             return write;
         }
-        if (path.equals(ZnodePath.CLIENT_LIMITS) && write.kind() != Command.Kind.SET_ACL) {
+        if (ZnodePath.isWithin(path, ZnodePath.RULES)
+                || (path.equals(ZnodePath.CLIENT_LIMITS) && write.kind() != Command.Kind.SET_ACL)) {
             // Its ACL does not protect it with skipACL, or after the super user has set those of the whole tree.
             return FORBIDDEN;
         }
@@ -129,6 +130,13 @@ public final class OperatorPaths {
             case ROOT -> deletesTree(command);
             default -> false;
         };
+    }
+
+    /** Returns whether a removal of old data would reach the stored access rules. */
+    public static boolean deletesRules(Command removal) {
+        return removal instanceof Command.Multi multi
+                ? multi.parts().stream().anyMatch(OperatorPaths::deletesRules)
+                : pathOf(removal).equals(ROOT) || ZnodePath.isWithin(pathOf(removal), ZnodePath.RULES);
     }
 
     private static boolean deletesTree(Command command) {

@@ -12,6 +12,8 @@ public enum ReservedRequest {
     LIMITS(Verb.GET, "limits", Senders.TRUSTED),
     SESSIONS(Verb.GET, "sessions", Senders.TRUSTED),
     DENIALS(Verb.GET, "denials", Senders.TRUSTED),
+    CHANGE_TENANT(Verb.SET, "tenant", Senders.TRUSTED),
+    TENANTS(Verb.GET, "tenants", Senders.TRUSTED),
     MOVE_LEADER(Verb.SET, "leader", Senders.OPERATORS),
     BACKUP(Verb.SET, "backup", Senders.OPERATORS),
     SNAPSHOT(Verb.GET, "snapshot", Senders.OPERATORS),
@@ -42,9 +44,9 @@ public enum ReservedRequest {
 
     /** The clients that may send a request. */
     public enum Senders {
-        /** Super users and listed operators. */
+        /** Super users, listed operators and the readers of the data directory. */
         NAMED,
-        /** Those, the readers of the data directory, and all operators with {@code paddock.operators=acls}. */
+        /** Those, and all operators with {@code paddock.operators=acls}. */
         TRUSTED,
         OPERATORS,
         /** Every client. The ACLs of the znodes decide what it gets. */

@@ -50,6 +50,11 @@ public record AccessPolicy(
         return identity.scheme().equals(AclScheme.SUPER) && !identity.equals(UNCHECKED);
     }
 
+    /** Returns whether an identity makes its client an operator by itself. */
+    public static boolean isPrivileged(Identity identity) {
+        return isSuper(identity) || identity.equals(DATA_READER);
+    }
+
     /** Returns a copy that also accepts these logins. */
     public AccessPolicy withSecret(OperatorLogins logins) {
         Map<String, Authenticator> all = new HashMap<>(authenticators);

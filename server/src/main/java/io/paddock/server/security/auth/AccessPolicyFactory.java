@@ -39,7 +39,8 @@ public final class AccessPolicyFactory {
                 auth.allowsFailedSasl(),
                 new CertificateIdentity(auth.x509SuperUser()),
                 Set.copyOf(auth.enforcedSchemes()),
-                new AccessControl(config, AccessPolicy::isSuper, () -> statistics.count(Counter.ACCESS_RULE_DENIALS)));
+                new AccessControl(
+                        config, AccessPolicy::isPrivileged, () -> statistics.count(Counter.ACCESS_RULE_DENIALS)));
     }
 
     private static Map<String, Authenticator> authenticators(AuthSettings auth, ServerStatistics statistics) {

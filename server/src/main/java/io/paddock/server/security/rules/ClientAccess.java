@@ -6,6 +6,8 @@ import io.paddock.path.ZnodePath;
 import io.paddock.quota.QuotaPaths;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The grants of one client in one version of the rules. Every way into the server asks this class.
@@ -14,25 +16,20 @@ import java.util.Optional;
  * permits...} record each denial, and return true for it in trial mode. The others record nothing. Thread-safe.
  */
 public final class ClientAccess {
-    /** That of a super user, and of every client on a server without rules. */
-    public static final ClientAccess UNRESTRICTED = new ClientAccess(List.of(), false, Optional.empty());
+    /** That of an operator whom the configuration names, and of every client while the rules are off. */
+    public static final ClientAccess UNRESTRICTED = new ClientAccess(List.of(), Optional.empty());
 
     private static final String RECORD = "/" + PastQuery.MARKER;
 
     private final List<GrantedPaths> granted;
-    private final boolean isListed;
     private final Optional<Denials.OfClient> denials;
 
     /** A client mostly stays within one subtree, so most requests need no look-up. */
     private volatile GrantedPaths.Subtree lastUsed = GrantedPaths.Subtree.NONE;
 
-    /**
-     * @param isListed whether {@code paddock.operators} lists the client
-     * @param denials absent if nothing is denied
-     */
-    ClientAccess(List<GrantedPaths> granted, boolean isListed, Optional<Denials.OfClient> denials) {
+    /** @param denials absent if nothing is denied */
+    ClientAccess(List<GrantedPaths> granted, Optional<Denials.OfClient> denials) {
         this.granted = List.copyOf(granted);
-        this.isListed = isListed;
         this.denials = denials;
     }
 
@@ -46,15 +43,18 @@ public final class ClientAccess {
         return denials.isPresent() && !denials.get().isTrial();
     }
 
-    /** Returns whether no rule applies to the client, and it is no operator that the configuration names. */
+    /** Returns whether no rule applies to the client. */
     public boolean isStranger() {
-        return !isUnrestricted() && granted.isEmpty() && !isListed;
+        return !isUnrestricted() && granted.isEmpty();
     }
 
     /** Returns the permissions on a znode and its descendants. The path may be invalid. */
     public int grantedOn(String path) {
         if (isUnrestricted()) {
             return Permission.ALL;
+        }
+        if (isOfRules(path)) {
+            return 0;
         }
         int permissions = byRules(path);
         return path.startsWith(ZnodePath.ZOOKEEPER) && isSystemReadable(path)
@@ -64,6 +64,9 @@ public final class ClientAccess {
 
     /** Returns whether {@link #grantedOn} has one of these permissions. */
     private boolean has(int anyOf, String path) {
+        if (isOfRules(path)) {
+            return isUnrestricted();
+        }
         if (lastUsed.grants(anyOf, path)) {
             return true;
         }
@@ -77,6 +80,11 @@ public final class ClientAccess {
         return (grantedOn(path) & anyOf) != 0;
     }
 
+    /** Their ACL does not protect these znodes with {@code skipACL}. */
+    private static boolean isOfRules(String path) {
+        return ZnodePath.isWithin(path, ZnodePath.RULES);
+    }
+
     private int byRules(String path) {
         int permissions = 0;
         for (int i = 0; i < granted.size(); i++) {
@@ -85,11 +93,8 @@ public final class ClientAccess {
         return permissions;
     }
 
-    /** Libraries follow the configuration, and an operator's shell reads the upload of a restore. */
+    /** Libraries follow the configuration. */
     private boolean isSystemReadable(String path) {
-        if (isListed) {
-            return ZnodePath.isWithin(path, ZnodePath.ZOOKEEPER);
-        }
         if (QuotaPaths.isBelowQuota(path)) {
             return (byRules(path.substring(ZnodePath.QUOTA.length())) & Permission.READ) != 0;
         }
@@ -112,7 +117,7 @@ public final class ClientAccess {
 
     /** Returns whether the client may learn whether a znode exists, and its stat. */
     public boolean seesStatOf(String path) {
-        return has(Permission.READ, path) || leadsToGrant(path) || isRecordAbove(path);
+        return finds(path) || isRecordAbove(path);
     }
 
     /** Provisioning must know whether a source owns one of the ancestors. */
@@ -120,22 +125,50 @@ public final class ClientAccess {
         return path.endsWith(RECORD) && leadsToGrant(ZnodePath.parentOf(path));
     }
 
-    /** Returns whether the client may learn the data of one znode, and the names of its children. */
-    public boolean seesChildrenOf(String path) {
-        return path.equals(ZnodePath.ZOOKEEPER) ? !isStranger() : (grantedOn(path) & Permission.READ) != 0;
+    /** Returns whether a listing shows a znode to the client, which may then list it in turn. */
+    public boolean finds(String path) {
+        return has(Permission.READ, path) || leadsToGrant(path);
+    }
+
+    /** Returns whether the client may read a znode and its descendants. */
+    public boolean reads(String path) {
+        return has(Permission.READ, path);
+    }
+
+    /** Returns a test for the names that a listing of a znode shows, or nothing if it shows all. */
+    public Optional<Predicate<String>> filterFor(String parent) {
+        return !isEnforced() || reads(parent)
+                ? Optional.empty()
+                : Optional.of(name -> finds(ZnodePath.child(parent, name)));
+    }
+
+    /** Returns the last transaction before the client could read a subtree, or 0. It must not see changes up to that one. */
+    public long readsSinceZxid(String path) {
+        return granted.stream()
+                .flatMap(paths -> paths.rules().stream())
+                .filter(rule -> isEnforced() && (rule.permissions() & Permission.READ) != 0 && rule.covers(path))
+                .mapToLong(Rule::sinceZxid)
+                .min()
+                .orElse(0);
     }
 
     /** Returns whether the other access is certain to permit the same. */
     public boolean grantsTheSameAs(ClientAccess other) {
-        return granted.equals(other.granted)
-                && isListed == other.isListed
+        return granted.size() == other.granted.size()
+                && IntStream.range(0, granted.size())
+                        .allMatch(at -> granted.get(at).grantsTheSameAs(other.granted.get(at)))
                 && isEnforced() == other.isEnforced()
                 && isUnrestricted() == other.isUnrestricted();
     }
 
-    /** Decides a request for the data of one znode, or the names of its children. */
+    /** Decides a request for the names of a znode's children. */
     public boolean permitsChildrenOf(String path) {
-        return path.equals(ZnodePath.ZOOKEEPER) ? permitsAnything() : permits(Permission.READ, path);
+        return finds(path) || (path.equals(ZnodePath.ZOOKEEPER) ? permitsAnything() : deny(Permission.READ, path));
+    }
+
+    /** Records a request that the rules have admitted, but an ACL has not. */
+    public void deniedByAcl(int permission, String path) {
+        denials.ifPresent(report -> report.addOfAcl(permission, path));
     }
 
     /** Decides a request that needs one of these permissions on a znode, and perhaps on its descendants. */
@@ -155,12 +188,12 @@ public final class ClientAccess {
 
     /** Returns whether the rules leave the client in control of the whole tree, as they must for an unlisted operator. */
     public boolean mayBeOperator() {
-        return isListed || effectiveOn(ZnodePath.ROOT) == Permission.ALL;
+        return effectiveOn(ZnodePath.ROOT) == Permission.ALL;
     }
 
     /** Decides a request that only operators may send. Whether the client is one is checked later. */
     public boolean permitsOperating() {
-        return isListed || grantedOn(ZnodePath.ROOT) == Permission.ALL || deny(Permission.ALL, ZnodePath.ROOT);
+        return grantedOn(ZnodePath.ROOT) == Permission.ALL || deny(Permission.ALL, ZnodePath.ROOT);
     }
 
     /** A report must not suggest a rule for what any rule would permit. */

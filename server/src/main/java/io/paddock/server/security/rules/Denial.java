@@ -11,6 +11,9 @@ package io.paddock.server.security.rules;
  */
 public record Denial(String client, String subtree, int permissions, long count, String address, String path) {
 
+    /** Follows the client if no grant was missing, but the permission in an ACL. */
+    static final String BY_ACL = " (by an ACL)";
+
     /** Returns the sum of these denials and later ones of the same client and subtree. */
     public Denial plus(Denial later) {
         return new Denial(

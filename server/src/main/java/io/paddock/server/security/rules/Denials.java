@@ -64,7 +64,7 @@ public final class Denials {
         }
 
         boolean isTrial() {
-            return rules.isTrial();
+            return rules.mode() == RuleMode.TRIAL;
         }
 
         /**
@@ -73,16 +73,26 @@ public final class Denials {
          * @param permissions 0 if the client needs any rule at all
          */
         boolean add(int permissions, String path) {
-            String client = name.isEmpty() ? nameOf(identities) + remarkOn(identities) : name;
-            name = client;
+            add("", permissions, path);
+            onDenial.run();
+            return isTrial();
+        }
+
+        /** Records a request that an ACL has denied. */
+        void addOfAcl(int permission, String path) {
+            add(Denial.BY_ACL, permission, path);
+        }
+
+        private void add(String cause, int permissions, String path) {
+            String known = name.isEmpty() ? nameOf(identities) + remarkOn(identities) : name;
+            name = known;
+            String client = known + cause;
             String group = permissions == 0 ? "" : rules.subtreeOf(path);
             String row = withoutUniqueEnd(group);
             boolean isShown = row.equals(group) && path.length() <= TEXT_CHARS_MAX && ZnodePath.isLegal(path);
             record(
                     new Key(client, row),
                     new Denial(client, isShown ? path : row, permissions, 1, addressOf(identities), shortened(path)));
-            onDenial.run();
-            return isTrial();
         }
     }
 
@@ -125,7 +135,8 @@ public final class Denials {
     }
 
     private synchronized void record(Key key, Denial denial) {
-        if (rows.merge(key, denial, Denials::merged).count() == 1) {
+        if (rows.merge(key, denial, Denials::merged).count() == 1
+                && !denial.client().endsWith(Denial.BY_ACL)) {
             unlogged.add(key);
         }
         if (rows.size() > ROWS_MAX) {

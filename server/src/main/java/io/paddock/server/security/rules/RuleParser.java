@@ -3,13 +3,13 @@ package io.paddock.server.security.rules;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
-import io.paddock.path.ZnodePath;
 import io.paddock.server.config.IdentitySyntax;
 import io.paddock.textfile.InvalidTextException;
 import io.paddock.textfile.TextFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +24,9 @@ record RuleParser(String digestAlgorithm, boolean trustsAnyCa) {
     static final int RULES_MAX = 20_000;
     static final int BYTES_MAX = 4 << 20;
 
+    /** With more faulty lines, it is another file. */
+    private static final int FAULTS_MAX = 100;
+
     private static final int LINE_CHARS_MAX = 8192;
     private static final List<String> TRIAL = List.of("mode", "trial");
     private static final List<String> ENFORCE = List.of("mode", "enforce");
@@ -35,26 +38,83 @@ record RuleParser(String digestAlgorithm, boolean trustsAnyCa) {
 
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Cc}\\ufffd]");
 
-    AccessRules parse(byte[] file) throws InvalidRulesException {
-        if (file.length > BYTES_MAX) {
-            throw new InvalidRulesException(0, "the file is larger than " + (BYTES_MAX >> 20) + " MiB");
+    /**
+     * The valid lines of a file.
+     *
+     * @param mode nothing if no line sets one
+     * @param faultyLines the texts of the others
+     * @param fault that of the first of those
+     */
+    record Reading(
+            List<Rule> rules,
+            Optional<RuleMode> mode,
+            List<String> faultyLines,
+            Optional<InvalidRulesException> fault) {
+
+        /** Returns the rules of a file without a fault. */
+        FileRules whole() throws InvalidRulesException {
+            if (fault.isPresent()) {
+                throw fault.get();
+            }
+            return new FileRules(rules, mode.equals(Optional.of(RuleMode.TRIAL)));
         }
+
+        /**
+         * Returns what a faulty file leaves in force. A typo must neither keep a leaked password alive, nor lock out the
+         * client in its line. So the valid lines count, and the identities in the others keep their earlier rules.
+         */
+        FileRules after(FileRules earlier) {
+            if (rules.isEmpty() || faultyLines.size() > FAULTS_MAX) {
+                return earlier;
+            }
+            List<Rule> kept = new ArrayList<>(rules);
+            earlier.all().stream()
+                    .filter(rule -> faultyLines.stream().anyMatch(line -> names(line, rule.identity())))
+                    .forEach(kept::add);
+            return new FileRules(kept.stream().distinct().toList(), earlier.isTrial());
+        }
+
+        private static boolean names(String line, Identity identity) {
+            // A subject has many spellings.
+            return line.contains(identity.scheme().equals(AclScheme.X509) ? AclScheme.X509 : identity.id());
+        }
+    }
+
+    FileRules parse(byte[] file) throws InvalidRulesException {
+        return read(file).whole();
+    }
+
+    /** Fails only for a fault of the file as a whole. */
+    Reading read(byte[] file) throws InvalidRulesException {
+        require(file.length <= BYTES_MAX, 0, "the file is larger than " + (BYTES_MAX >> 20) + " MiB");
+        String text = text(file);
+        // A program that writes the file leaves it empty when it fails.
+        require(!text.isBlank(), 0, "the file is empty, so it would lock every client out");
         List<Rule> rules = new ArrayList<>();
-        List<String> mode = List.of();
+        List<String> faultyLines = new ArrayList<>();
+        Optional<InvalidRulesException> fault = Optional.empty();
+        Optional<RuleMode> mode = Optional.empty();
         int number = 0;
-        for (String line : (Iterable<String>) text(file).lines()::iterator) {
-            List<String> fields = fields(line, ++number);
-            if (fields.equals(TRIAL) || fields.equals(ENFORCE)) {
-                require(mode.isEmpty() || mode.equals(fields), number, "an earlier line sets the other mode");
-                mode = fields;
-            } else if (!fields.isEmpty()) {
-                require(rules.size() < RULES_MAX, number, "the file has more than " + RULES_MAX + " rules");
-                rules.add(rule(fields, number));
+        for (String line : (Iterable<String>) text.lines()::iterator) {
+            try {
+                List<String> fields = fields(line, ++number);
+                if (fields.equals(TRIAL) || fields.equals(ENFORCE)) {
+                    Optional<RuleMode> named = RuleMode.of(fields.get(1));
+                    require(mode.isEmpty() || mode.equals(named), number, "an earlier line sets the other mode");
+                    mode = named;
+                } else if (!fields.isEmpty()) {
+                    rules.add(rule(fields, number));
+                }
+            } catch (InvalidRulesException invalid) {
+                fault = fault.or(() -> Optional.of(invalid));
+                faultyLines.add(line);
+            }
+            require(rules.size() <= RULES_MAX, number, "the file has more than " + RULES_MAX + " rules");
+            if (faultyLines.size() > FAULTS_MAX) {
+                break;
             }
         }
-        // A program that writes the file leaves it empty when it fails.
-        require(!rules.isEmpty() || mode.equals(TRIAL), 0, "the file has no rule, so it would lock every client out");
-        return new AccessRules(rules, mode.equals(TRIAL));
+        return new Reading(rules, mode, faultyLines, fault);
     }
 
     private static List<String> fields(String line, int number) throws InvalidRulesException {
@@ -81,11 +141,8 @@ record RuleParser(String digestAlgorithm, boolean trustsAnyCa) {
                 "expected an identity, a path and permissions, such as: sasl:kafka /kafka cdrwa."
                         + " A field with spaces needs double quotes");
         String path = fields.get(1);
-        require(
-                ZnodePath.isLegal(path),
-                line,
-                "expected the path of a znode, which begins with a slash and does not end with one");
-        require(!path.endsWith("*"), line, "expected a path without *, because a rule covers all descendants");
+        Optional<String> fault = Rule.faultOf(path);
+        require(fault.isEmpty(), line, fault.orElse(""));
         int permissions = Permission.ofLetters(fields.get(2).toLowerCase(Locale.ROOT));
         require(permissions != 0, line, "expected permissions that consist of the letters c, d, r, w and a");
         return new Rule(line, identity(fields.get(0), line), path, permissions);

@@ -36,6 +36,7 @@ public record PreparedTree(Path directory, long savedZxid) {
     private static final String STORE = "store";
     private static final String PARENTS = "parents";
     private static final String EPHEMERALS = "ephemerals";
+    private static final String SIZES = "sizes";
     private static final long READ_TABLE_BYTES_MAX = 32L << 20;
     private static final int TERM_SHIFT = 32;
     /** 2020-01-01. */
@@ -84,8 +85,9 @@ public record PreparedTree(Path directory, long savedZxid) {
             QuotaUsage usage = new QuotaUsage(store);
             long savedZxid;
             try (PathFile parents = new PathFile(directory.resolve(PARENTS));
-                    PathFile ephemerals = new PathFile(directory.resolve(EPHEMERALS))) {
-                RestoredTree tree = new RestoredTree(store, usage, parents, ephemerals);
+                    PathFile ephemerals = new PathFile(directory.resolve(EPHEMERALS));
+                    PathFile sizes = new PathFile(directory.resolve(SIZES))) {
+                RestoredTree tree = new RestoredTree(store, usage, parents, ephemerals, sizes);
                 savedZxid = source.read(tree::add);
                 tree.endGroup();
             }
@@ -94,6 +96,7 @@ public record PreparedTree(Path directory, long savedZxid) {
                     (path, children) -> changeParent(store, path, stat -> stat.withChildren(children, stat.pzxid())));
             if (usage.hasQuotas()) {
                 PathFile.read(directory.resolve(EPHEMERALS), usage::subtract);
+                PathFile.read(directory.resolve(SIZES), usage::subtractStrictSize);
             }
             store.finish(Position.START, savedZxid);
             return new PreparedTree(directory, savedZxid);
@@ -134,7 +137,7 @@ public record PreparedTree(Path directory, long savedZxid) {
 
     /**
      * Creates the restored store, which shares the prepared table files. In it, all sessions have ended at the same
-     * moment, and the configuration is the current one.
+     * moment, and the configuration is the current one. So are the access rules, except for the parts that only the backup has.
      *
      * @param position the position of {@code current}
      * @param origins adds the origins of the restored state
@@ -145,7 +148,10 @@ public record PreparedTree(Path directory, long savedZxid) {
         long zxid = zxidAfter(position);
         WriteBehindStore.restoreFrom(directory.resolve(STORE), target);
         try (BulkStore store = new BulkStore(target)) {
-            keepConfig(current, store, zxid);
+            keep(ZnodePath.CONFIG, current, store, zxid);
+            for (String path : current.keptRules()) {
+                keep(path, current, store, zxid);
+            }
             String[] parent = {""};
             PathFile.read(directory.resolve(EPHEMERALS), (path, dataLength) -> {
                 if (!ZnodePath.parentOf(path).equals(parent[0])) {
@@ -178,17 +184,18 @@ public record PreparedTree(Path directory, long savedZxid) {
         return CLOCK_BEGIN_MS + (zxid >>> ZXIDS_PER_MS_SHIFT);
     }
 
-    /** The children of the configuration are those of the backup. A tree from ZooKeeper 3.4 has no configuration. */
-    private static void keepConfig(CurrentTree current, BulkStore store, long zxid) throws InvalidBackupException {
-        Znode config = current.znode(ZnodePath.CONFIG);
-        if (config.exists()) {
-            Znode saved = store.znode(ZnodePath.CONFIG);
+    /** Copies a current znode. Its children are those of the backup, which may lack the znode itself. */
+    private static void keep(String path, CurrentTree current, BulkStore store, long zxid)
+            throws InvalidBackupException {
+        Znode znode = current.znode(path);
+        if (znode.exists()) {
+            Znode saved = store.znode(path);
             if (!saved.exists()) {
-                changeParent(store, ZnodePath.ZOOKEEPER, stat -> stat.withChildCreated(zxid));
+                changeParent(store, ZnodePath.parentOf(path), stat -> stat.withChildCreated(zxid));
             }
-            ZnodeStat kept = config.stat()
-                    .withChildren(saved.stat().numChildren(), config.stat().pzxid());
-            store.put(ZnodePath.CONFIG, kept, config.acl(), current.data(ZnodePath.CONFIG));
+            ZnodeStat kept = znode.stat()
+                    .withChildren(saved.stat().numChildren(), znode.stat().pzxid());
+            store.put(path, kept, znode.acl(), current.data(path));
         }
     }
 }

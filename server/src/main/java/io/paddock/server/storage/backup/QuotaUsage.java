@@ -7,6 +7,7 @@ import io.paddock.quota.QuotaText;
 import io.paddock.store.StateEditor;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeStat;
+import java.util.function.UnaryOperator;
 
 /** Takes the ephemerals of a backup out of the usage of its quotas. Not thread-safe. */
 final class QuotaUsage {
@@ -27,8 +28,17 @@ final class QuotaUsage {
         return !quotas.isEmpty();
     }
 
-    /** As when a znode is deleted, only the nearest quota counts it. */
     void subtract(String path, int dataLength) {
+        change(path, used -> used.plus(-1, -dataLength));
+    }
+
+    /** Subtracts what only a strict quota counts. */
+    void subtractStrictSize(String path, int bytes) {
+        change(path, used -> used.isStrict() ? used.plus(0, -bytes) : used);
+    }
+
+    /** As when a znode is deleted, only the nearest quota counts it. */
+    private void change(String path, UnaryOperator<QuotaText> change) {
         String root = path;
         while (!ZnodePath.isRoot(root) && !quotas.hasLimits(root)) {
             root = ZnodePath.parentOf(root);
@@ -37,7 +47,7 @@ final class QuotaUsage {
         if (ZnodePath.isRoot(root) || !state.znode(usage).exists()) {
             return;
         }
-        Bytes data = QuotaText.parse(state.data(usage)).plus(-1, -dataLength).toBytes();
+        Bytes data = change.apply(QuotaText.parse(state.data(usage))).toBytes();
         ZnodeStat stat = state.znode(usage).stat();
         state.replace(usage, stat.withData(data.length(), stat.version(), stat.mzxid(), stat.mtimeMs()), data);
     }

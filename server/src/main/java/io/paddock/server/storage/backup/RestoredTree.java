@@ -2,6 +2,7 @@ package io.paddock.server.storage.backup;
 
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.path.ZnodePath;
+import io.paddock.quota.StrictSize;
 import io.paddock.store.BulkStore;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
@@ -18,14 +19,17 @@ final class RestoredTree {
     private final QuotaUsage usage;
     private final PathFile parents;
     private final PathFile ephemerals;
+    private final PathFile sizes;
     private String parent = ZnodePath.ROOT;
     private int children;
 
     /**
      * @param parents gets each parent with the number of its remaining children
      * @param ephemerals gets each ephemeral with the length of its data
+     * @param sizes gets each ephemeral with the rest of its {@link StrictSize}
      */
-    RestoredTree(BulkStore store, QuotaUsage usage, PathFile parents, PathFile ephemerals) {
+    RestoredTree(BulkStore store, QuotaUsage usage, PathFile parents, PathFile ephemerals, PathFile sizes) {
+        this.sizes = sizes;
         this.store = store;
         this.usage = usage;
         this.parents = parents;
@@ -45,6 +49,8 @@ final class RestoredTree {
             }
             if (znode.isEphemeral()) {
                 ephemerals.add(path, znode.length());
+                long size = StrictSize.withoutData(path, znode.stat().owner(), TreeRecords.aclOf(znode));
+                sizes.add(path, (int) Math.min(Integer.MAX_VALUE, size));
                 return;
             }
             children++;

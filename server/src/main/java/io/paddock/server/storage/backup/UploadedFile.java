@@ -12,7 +12,6 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * A file that an operator has uploaded into the tree, in parts: the children of {@link ZnodePath#UPLOAD}, whose names are
@@ -59,17 +58,17 @@ public final class UploadedFile extends InputStream {
         return ZnodePath.withSuffix(ZnodePath.UPLOAD + "/", part);
     }
 
-    /** Returns a znode of the current upload, which must be verified. */
-    public static Optional<SavedZnode> znodeAt(String path, CurrentTree tree) throws IOException {
+    /** Returns a subtree of the current upload, which must be verified. */
+    public static List<SavedZnode> subtreeAt(String root, CurrentTree tree) throws IOException {
         List<SavedZnode> found = new ArrayList<>();
         try (BackupReader backup = new BackupReader(new UploadedFile(tree), ReadingRules.ANY_SIZE)) {
             backup.read(znode -> {
-                if (znode.path().equals(path)) {
+                if (ZnodePath.isWithin(znode.path(), root)) {
                     found.add(znode);
                 }
             });
         }
-        return found.stream().findFirst();
+        return found;
     }
 
     /** Opens the next part if necessary. A missing part ends the file. */

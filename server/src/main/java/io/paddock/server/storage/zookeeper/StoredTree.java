@@ -13,7 +13,6 @@ import io.paddock.tree.ZnodeStat;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.zookeeper.data.StatPersisted;
@@ -27,10 +26,6 @@ import org.apache.zookeeper.txn.TxnHeader;
  */
 final class StoredTree implements TreeSink {
 
-    /** ZooKeeper derives the password of a session from its id and this number. */
-    private static final long PASSWORD_SECRET = 0xb3415c00L;
-
-    private static final int PASSWORD_BYTES = 16;
     private static final int SERVER_SHIFT = 56;
     private static final int SERVER_MAX = 254;
 
@@ -174,10 +169,11 @@ final class StoredTree implements TreeSink {
     }
 
     private static Session sessionOf(long id, int timeoutMs) {
-        byte[] password = new byte[PASSWORD_BYTES];
-        new Random(id ^ PASSWORD_SECRET).nextBytes(password);
         return new Session(
-                id, Bytes.of(password), timeoutMs, new Owner((int) Math.min(SERVER_MAX, id >>> SERVER_SHIFT), 0));
+                id,
+                Session.passwordInZooKeeper(id),
+                timeoutMs,
+                new Owner((int) Math.min(SERVER_MAX, id >>> SERVER_SHIFT), 0));
     }
 
     private void put(Session session) {

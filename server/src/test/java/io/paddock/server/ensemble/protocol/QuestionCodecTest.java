@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.acl.Identity;
 import io.paddock.clients.SessionClient;
 import io.paddock.server.metrics.Load;
 import io.paddock.server.security.rules.Denial;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,7 +90,15 @@ final class QuestionCodecTest {
             new Example<>("acceptor-state", new ExchangeAcceptorState(STATE), STATE),
             new Example<>(
                     "transactions", new FetchTransactions(17), List.of(new LoggedTransaction(Bytes.of(new byte[] {8, 9
-                    })))));
+                    })))),
+            new Example<>(
+                    "logins",
+                    new ListLogins("digest:ann", List.of("ann:HASH")),
+                    new ListLogins.Reply(
+                            3, 2, List.of(new SessionClient(31, 4, "10.0.0.7", 4711, 900, List.of("digest:ann"))))),
+            new Example<>("rules-file", new DescribeRulesFile(), OptionalLong.of(4711)),
+            new Example<>("no-rules-file", new DescribeRulesFile(), OptionalLong.empty()),
+            new Example<>("bar", new BarSession(-2, 4000, "/a é", List.of(new Identity("digest", "ann:H+"))), true));
 
     private record Example<R>(String name, Question<R> question, R reply) {
         byte[] replyBytes() {

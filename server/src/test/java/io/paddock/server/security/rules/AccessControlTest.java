@@ -16,18 +16,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class AccessControlTest {
     private static final List<Identity> ANN = List.of(new Identity("ip", "10.0.0.7"), new Identity("sasl", "ann"));
     private static final List<String> PATHS = List.of("/", "/a", "/a/a", "/a/a/a", "/a/b", "/ab", "/a-", "/a-/b", "/b");
+    private static final List<String> RULED = Stream.concat(PATHS.stream(), Stream.of("/a*", "/a/a*", "/a-*", "/c*"))
+            .toList();
     private static final List<String> GRANTEES = List.of(
             "world:anyone",
             "sasl:ann",
@@ -80,7 +84,7 @@ final class AccessControlTest {
         for (int round = 0; round < 200; round++) {
             List<Rule> rules = new ArrayList<>();
             for (int line = 1 + random.nextInt(6); line > 0; line--) {
-                rules.add(new Rule(line, identity(any(GRANTEES, random)), any(PATHS, random), 1 + random.nextInt(31)));
+                rules.add(new Rule(line, identity(any(GRANTEES, random)), any(RULED, random), 1 + random.nextInt(31)));
             }
             AccessControl control = open(rules.stream()
                     .map(rule -> rule.name() + " " + rule.path() + " " + Permission.letters(rule.permissions()))
@@ -92,8 +96,7 @@ final class AccessControlTest {
             ClientAccess access = control.of(client);
 
             assertThat(access.isStranger()).as("seed %d: %s", seed, client).isEqualTo(own.isEmpty());
-            assertThat(control.current().orElseThrow().rules().applyingTo(client))
-                    .hasSameSizeAs(own);
+            assertThat(control.current().rules().applyingTo(client)).hasSameSizeAs(own);
             for (String path : PATHS) {
                 assertThat(access.grantedOn(path))
                         .as("seed %d: %s on %s", seed, client, path)
@@ -103,7 +106,8 @@ final class AccessControlTest {
                                 .reduce(0, (one, other) -> one | other));
                 assertThat(access.leadsToGrant(path))
                         .as("seed %d: %s meets %s", seed, client, path)
-                        .isEqualTo(own.stream().anyMatch(rule -> covers(path, rule.path())));
+                        .isEqualTo(own.stream()
+                                .anyMatch(rule -> covers(path, rule.path()) || isSibling(rule.path(), path)));
             }
         }
     }
@@ -119,7 +123,13 @@ final class AccessControlTest {
     }
 
     private static boolean covers(String root, String path) {
-        return root.equals("/") || (path + "/").startsWith(root + "/");
+        return root.endsWith("*")
+                ? path.startsWith(root.replace("*", ""))
+                : root.equals("/") || (path + "/").startsWith(root + "/");
+    }
+
+    private static boolean isSibling(String root, String path) {
+        return root.endsWith("*") && path.matches(root.replace("*", "[^/]*"));
     }
 
     @Test
@@ -150,10 +160,10 @@ final class AccessControlTest {
         AccessControl control = open("sasl:ann /a r");
 
         write("sasl:bob /b r\n");
-        boolean isPartLoaded = control.follow();
+        boolean isPartLoaded = follows(control);
         write("sasl:bob /b r\nsasl:ann /a rw\n");
 
-        assertThat(List.of(isPartLoaded, control.follow(), control.follow(), control.follow()))
+        assertThat(List.of(isPartLoaded, follows(control), follows(control), follows(control)))
                 .containsExactly(false, false, true, false);
         assertThat(control.of(ANN).grantedOn("/a")).isEqualTo(Permission.READ | Permission.WRITE);
     }
@@ -165,7 +175,7 @@ final class AccessControlTest {
         assertThatIOException()
                 .isThrownBy(() -> open("sasl:bob /b r\nsasl:ann"))
                 .withMessageContaining("rules:2: ");
-        assertThat(loadsSettledFile(control)).isFalse();
+        loadsSettledFile(control);
         assertThat(control.faultyLine()).hasValue(2);
         Files.delete(directory.resolve("rules"));
         assertThat(loadsSettledFile(control)).isFalse();
@@ -173,13 +183,83 @@ final class AccessControlTest {
         assertThat(control.of(ANN).grantedOn("/a")).isEqualTo(Permission.READ);
 
         write("sasl:ann /a r");
-        assertThat(loadsSettledFile(control)).isFalse();
+        loadsSettledFile(control);
         assertThat(control.faultyLine()).isEmpty();
     }
 
     private static boolean loadsSettledFile(AccessControl control) {
-        assertThat(control.follow()).isFalse();
-        return control.follow();
+        assertThat(follows(control)).isFalse();
+        return follows(control);
+    }
+
+    /** Returns whether other rules have come into force. */
+    private static boolean follows(AccessControl control) {
+        AccessControl.Version before = control.current();
+        control.follow(() -> 7);
+        return !control.current().equals(before);
+    }
+
+    @Test
+    void aRuleThatIsTakenOutEndsDespiteATypoElsewhereOrAnUnchangedTimeStamp() throws Exception {
+        AccessControl control = open("sasl:ann /a r\nsasl:bob /b r\nsasl:eve /e r\n");
+        Path file = directory.resolve("rules");
+        FileTime time = Files.getLastModifiedTime(file);
+
+        Files.writeString(file, "#asl:ann /a r\nsasl:bob /b x\nsasl:eve /e r\n");
+        Files.setLastModifiedTime(file, time);
+
+        assertThat(loadsSettledFile(control)).isTrue();
+        assertThat(control.current().rules().all()).map(Rule::name).containsExactly("sasl:eve", "sasl:bob");
+        assertThat(control.faultyLine()).hasValue(2);
+    }
+
+    @Test
+    void aSubjectCountsInTheOrderOfOpenSslToo() throws Exception {
+        AccessControl control = open("x509:O=Lee\\,Ltd,CN=ann /a r");
+
+        assertThat(control.of(List.of(identity("x509:CN=ann,O=Lee\\,Ltd"))).reads("/a"))
+                .isTrue();
+        assertThat(control.of(List.of(identity("x509:CN=ann"))).isStranger()).isTrue();
+    }
+
+    @Test
+    void onlyAGrantThatIsNewHidesEarlierChanges() throws Exception {
+        AccessControl control = open("sasl:ann /a r");
+
+        write("sasl:ann /b r\nsasl:ann /a rw\n");
+        loadsSettledFile(control);
+
+        assertThat(Stream.of("/a/x", "/b/x").map(control.of(ANN)::readsSinceZxid))
+                .containsExactly(0L, 7L);
+    }
+
+    @Test
+    void rulesAreEnforcedOnlyIfStrangersCannotConnectAsServers() throws Exception {
+        write("sasl:ann /a r");
+        Files.writeString(directory.resolve("myid"), "1");
+        String ensemble = "dataDir=" + directory + "\nclientPort=2181\ninitLimit=5\nsyncLimit=2\npaddock.accessRules="
+                + directory.resolve("rules")
+                + "\nserver.1=10.0.0.1:2888:3888\nserver.2=10.0.0.2:2888:3888\nserver.3=10.0.0.3:2888:3888\n";
+
+        assertThatIOException()
+                .isThrownBy(() -> openWith(ensemble))
+                .withMessageContaining("paddock.privatePeerNetwork=true");
+        assertThat(openWith(ensemble + "paddock.privatePeerNetwork=true\n").isOn())
+                .isTrue();
+
+        write("mode trial\nsasl:ann /a r");
+        AccessControl control = openWith(ensemble);
+        write("sasl:ann /a r");
+        loadsSettledFile(control);
+        assertThat(control.current().rules().mode()).isEqualTo(RuleMode.TRIAL);
+        assertThat(control.faultyLine()).hasValue(0);
+    }
+
+    private AccessControl openWith(String settings) throws IOException, ConfigException {
+        String[] file = {
+            Files.writeString(directory.resolve("zoo.cfg"), settings).toString()
+        };
+        return new AccessControl(ConfigLoader.load(file, new Properties()).config(), AccessPolicy::isSuper, () -> {});
     }
 
     @Test
@@ -194,7 +274,7 @@ final class AccessControlTest {
                         access.permitsStatOf("/")))
                 .containsOnly(true);
 
-        assertThat(control.current().orElseThrow().denials().all())
+        assertThat(control.current().denials().all())
                 .containsExactlyInAnyOrder(
                         new Denial("sasl:ann", "/tenants/ann", 3, 2, "10.0.0.7", "/tenants/ann/c\\t"),
                         new Denial("sasl:ann", "/other/a", Permission.DELETE, 1, "10.0.0.7", "/other/a"),
@@ -213,7 +293,7 @@ final class AccessControlTest {
         access.permits(Permission.CREATE, "/probe-" + new UUID(1, 2));
         access.permits(Permission.CREATE, "/probe-" + new UUID(3, 4));
 
-        assertThat(control.current().orElseThrow().denials().all())
+        assertThat(control.current().denials().all())
                 .map(row -> row.subtree() + " " + Permission.letters(row.permissions()) + " " + row.count())
                 .containsExactly("/tenants/ann cw 4", "/pro* c 2");
     }
@@ -224,7 +304,7 @@ final class AccessControlTest {
 
         control.of(List.of(new Identity("digest", "ann:wrong"))).permits(Permission.READ, "/a");
 
-        assertThat(control.current().orElseThrow().denials().all())
+        assertThat(control.current().denials().all())
                 .map(Denial::client)
                 .containsExactly("digest:ann (wrong password)");
     }
@@ -238,9 +318,9 @@ final class AccessControlTest {
                     .permits(Permission.READ, "/" + "y".repeat(1000));
         }
 
-        assertThat(control.current().orElseThrow().denials().all())
+        assertThat(control.current().denials().all())
                 .hasSize(Denials.ROWS_MAX)
                 .allMatch(row -> row.toString().length() < 600);
-        assertThat(control.current().orElseThrow().denials().forgotten()).isEqualTo(2 * Denials.ROWS_MAX);
+        assertThat(control.current().denials().forgotten()).isEqualTo(2 * Denials.ROWS_MAX);
     }
 }

@@ -29,7 +29,7 @@ final class RuleParserTest {
             new Rule(5, new Identity("ip", "10.0.0.0/8"), "/", Permission.READ | Permission.WRITE),
             new Rule(6, new Identity("world", "anyone"), "/public", Permission.READ));
 
-    private static AccessRules parse(String text) throws InvalidRulesException {
+    private static FileRules parse(String text) throws InvalidRulesException {
         return PARSER.parse(text.getBytes(UTF_8));
     }
 
@@ -40,7 +40,7 @@ final class RuleParserTest {
         for (String lineEnd : List.of("\n", "\r\n", "\r")) {
             String needed = encoding.startsWith("UTF-16") ? mark : "";
             for (String text : List.of(FILE, FILE + "\n", mark + FILE, FILE + "\n\u001a")) {
-                AccessRules read =
+                FileRules read =
                         PARSER.parse((needed + text).replace("\n", lineEnd).getBytes(Charset.forName(encoding)));
 
                 assertThat(read.all()).isEqualTo(RULES);
@@ -90,11 +90,10 @@ final class RuleParserTest {
     }
 
     @Test
-    void aFileWithoutRulesIsValidOnlyInTrialMode() throws InvalidRulesException {
+    void aFileWhoseLastRuleIsCommentedOutIsValidButAnEmptyOneIsNot() throws InvalidRulesException {
         assertThat(parse("mode trial").isTrial()).isTrue();
-        for (String text : List.of("", "# none\n", "mode enforce\n")) {
-            assertThatExceptionOfType(InvalidRulesException.class).isThrownBy(() -> parse(text));
-        }
+        assertThat(parse("# sasl:a /a r\n").all()).isEmpty();
+        assertThatExceptionOfType(InvalidRulesException.class).isThrownBy(() -> parse(" \n"));
     }
 
     @Test

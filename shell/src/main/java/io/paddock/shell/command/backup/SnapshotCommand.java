@@ -49,6 +49,7 @@ public final class SnapshotCommand implements ShellCommand {
                 .optional("folder", "for to-zookeeper: the dataDir of the ZooKeeper server")
                 .flag("for save and restore: do not ask for confirmation", "--yes", "-y")
                 .value("BYTES", "for verify: jute.maxbuffer of the servers, if it is raised", "--max-buffer")
+                .flag("for to-zookeeper: accept that ZooKeeper enforces no access rules", "--without-rules")
                 .choices("action", List.of("save", "inspect", "verify", "restore", "to-zookeeper"))
                 .example("snapshot save a.snapshot", "writes a backup; for operators only")
                 .example("snapshot inspect a.snapshot", "its time, size and largest subtrees")
@@ -253,7 +254,7 @@ public final class SnapshotCommand implements ShellCommand {
         call.session()
                 .writes()
                 .explain("The files in " + folder.resolve("version-2") + " may be incomplete; delete them.");
-        Path written = ZooKeeperFiles.write(file, folder);
+        Path written = ZooKeeperFiles.write(file, folder, call.has("--without-rules"));
         call.session().writes().explain("The files in " + folder.resolve("version-2") + " are complete.");
         if (call.output().isJson()) {
             call.output().json(Json.object("snapshot", Json.string(written.toString())));

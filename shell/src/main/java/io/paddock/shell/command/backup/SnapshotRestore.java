@@ -13,6 +13,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.snapshot.BackupInput;
+import io.paddock.shell.snapshot.SavedRules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -121,6 +122,17 @@ final class SnapshotRestore {
         call.output().remark("Backup:    " + text(info));
         call.output().remark("Replaces:  " + text(current));
         call.output().remark("on " + call.session().servers() + ". All sessions end, and clients connect again.");
+        SavedRules rules = new SavedRules();
+        try {
+            file.read(rules::take);
+        } catch (IOException e) {
+            throw cannotRead(e);
+        }
+        if (rules.protectAnything()) {
+            call.output()
+                    .remark(
+                            "The present access rules and tenants stay. Those that only the backup has return, with the passwords of its time.");
+        }
         return call.host().isConfirmed("Replace the whole tree?");
     }
 

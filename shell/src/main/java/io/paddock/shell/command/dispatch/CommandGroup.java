@@ -8,7 +8,7 @@ public enum CommandGroup {
     WRITE("Change znodes", "create set put edit txn cp mv rm delete deleteall"),
     COORDINATE("Watch and coordinate", "watch wait-for addWatch removewatches printwatches lock elect"),
     PROVISION("Provision from files", "plan apply rollback diff export mirror"),
-    ACCESS("Permissions and quotas", "addauth whoami getAcl setAcl acl access listquota setquota delquota"),
+    ACCESS("Permissions and quotas", "addauth whoami getAcl setAcl acl access tenant listquota setquota delquota"),
     RECOVER("Back up and recover", "snapshot log restore purge"),
     CLIENTS("Manage clients", "sessions locks top limit expire-session"),
     ENSEMBLE("Operate the ensemble", "status health 4lw config reconfig move-leader upgrade"),

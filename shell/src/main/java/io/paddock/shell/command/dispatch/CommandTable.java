@@ -17,6 +17,7 @@ import io.paddock.shell.command.ensemble.MoveLeaderCommand;
 import io.paddock.shell.command.ensemble.ReconfigCommand;
 import io.paddock.shell.command.ensemble.SessionsCommand;
 import io.paddock.shell.command.ensemble.StatusCommand;
+import io.paddock.shell.command.ensemble.TenantCommand;
 import io.paddock.shell.command.ensemble.TopCommand;
 import io.paddock.shell.command.ensemble.UpgradeCommand;
 import io.paddock.shell.command.prompt.AddAuthCommand;
@@ -140,6 +141,7 @@ public final class CommandTable {
             "stat",
             "status",
             "sync",
+            "tenant",
             "top",
             "tree",
             "txn",
@@ -225,6 +227,7 @@ public final class CommandTable {
             case "snapshot" -> new SnapshotCommand();
             case "upgrade" -> new UpgradeCommand();
             case "status" -> new StatusCommand();
+            case "tenant" -> new TenantCommand();
             case "top" -> new TopCommand();
             case "tree" -> new TreeCommand();
             case "txn" -> new TxnCommand();

@@ -53,7 +53,7 @@ final class DenialReport {
                     + (more == 0 ? "" : "; " + more + " more rows are not shown");
             return "Server " + id + " "
                     + switch (mode) {
-                        case "off" -> "has no access rules";
+                        case "off" -> "has no access rules, or they are off";
                         case "trial" -> "is in trial mode, and " + counted;
                         case "enforce" -> "enforces its rules, and " + counted;
                         default -> "does not answer, or runs an older release without access rules";

@@ -73,10 +73,16 @@ public final class AclCommand implements ShellCommand {
         if (action.equals("find")) {
             PartialWalk walk = new PartialWalk(call);
             find(call.output(), edit, walk.read(root, Detail.ACL, isWanted).values());
+            RuledIdentity.of(call, edit.old(), root).print(call.output());
             walk.finish();
             return;
         }
         Slips.checkRoot(call, root);
+        if (!edit.keepsOld()) {
+            RuledIdentity ruled = RuledIdentity.of(call, edit.old(), root);
+            ruled.requireEnded(edit.added().map(ACL::getId));
+            ruled.print(call.output());
+        }
         Collection<FetchedZnode> znodes =
                 Subtree.read(call, call.zooKeeper(), root, Detail.ACL, isWanted).values();
         if (call.has("--password")) {

@@ -50,6 +50,7 @@ final class AccessRulesTest {
         ensemble = LocalEnsemble.prepare(EnsembleSettings.of(ServerKind.PADDOCK, 3)
                 .embedded()
                 .withSteadyLeader()
+                .withJvmArgument("-Dio.paddock.loginMs=" + SHORT_MS)
                 .withConfig("maxClientCnxns", "0")
                 .withConfig("enforceQuota", "true")
                 .withConfig("minSessionTimeout", String.valueOf(SHORT_MS))
@@ -306,8 +307,7 @@ final class AccessRulesTest {
                             codeOf(eve, Requests.getChildren(5, "/tenants")),
                             codeOf(eve, Requests.getData(6, "/zookeeper/config")),
                             codeOf(eve, KeeperRequests.discovery())))
-                    .containsExactly(
-                            Code.NODEEXISTS, Code.OK, Code.NOAUTH, Code.NONODE, Code.NOAUTH, Code.OK, Code.NONODE);
+                    .containsExactly(Code.NODEEXISTS, Code.OK, Code.NOAUTH, Code.NONODE, Code.OK, Code.OK, Code.NONODE);
             assertThat(shell(
                             "eve",
                             "snapshot",

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Random access rules for a small tree, and a naive model of them. */
 final class DrawnRules {
@@ -61,6 +62,10 @@ final class DrawnRules {
     static String anyPath(Random random) {
         int index = random.nextInt(EXISTING.size() + MISSING.size());
         return index < EXISTING.size() ? EXISTING.get(index) : MISSING.get(index - EXISTING.size());
+    }
+
+    static Stream<String> childrenOf(String path) {
+        return EXISTING.stream().filter(child -> child.matches(path + "/[^/]+"));
     }
 
     static boolean isWithin(String path, String root) {

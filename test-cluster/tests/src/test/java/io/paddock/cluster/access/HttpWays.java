@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -57,9 +58,29 @@ final class HttpWays {
     }
 
     static List<Way> all() {
-        return Stream.of(znodes(), trees(), sessions(), clients(), pages(), commands())
+        return Stream.of(znodes(), trees(), sessions(), clients(), tenants(), pages(), commands())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /** A tenant would change the tree for the other rows, so an operator gets as far as the missing one. */
+    private static List<Way> tenants() {
+        List<Way> ways = new ArrayList<>(List.of(route("GET /v1/tenants", Who.TRUSTED_OPERATORS, server -> "")));
+        for (String line : List.of(
+                "GET tenants", "POST tenants", "PUT tenants", "DELETE tenants", "POST rotations", "DELETE rotations")) {
+            String route = line.replace(" ", " /v1/");
+            ways.add(new Way(
+                    "route " + route + "/{tenant}", Gate.HTTP_LOGIN, Who.TRUSTED_OPERATORS, (caller, server) -> {
+                        HttpResponse<String> reply = server.http(caller)
+                                .send(
+                                        request(caller, server, route + "/-", line.startsWith("P") ? "{}" : "")
+                                                .build(),
+                                        HttpResponse.BodyHandlers.ofString());
+                        assertThat(reply.statusCode()).as(reply.body()).isIn(400, 401, 403, 404);
+                        return new Seen(reply.statusCode() == 400 || reply.statusCode() == 404, reply.body());
+                    }));
+        }
+        return ways;
     }
 
     private static List<Way> znodes() {

@@ -47,7 +47,8 @@ final class MonitoringWays {
             socket.setSoTimeout(GuardedServer.TIMEOUT_MS);
             String argument = command.equals("stmk") ? "\0".repeat(Long.BYTES) : "";
             socket.getOutputStream().write((command + argument).getBytes(StandardCharsets.US_ASCII));
-            return new Seen(true, new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+            String text = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            return new Seen(!text.contains("is not executed because the access rules"), text);
         }
     }
 

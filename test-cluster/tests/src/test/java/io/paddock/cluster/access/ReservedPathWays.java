@@ -8,6 +8,7 @@ import static io.paddock.cluster.access.GuardedServer.KAFKA;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.paddock.clients.TenantRequest;
 import io.paddock.cluster.past.PastClient;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.RawClient;
@@ -88,6 +89,26 @@ final class ReservedPathWays {
                         (client, server) -> set(client, "removed-limit", "digest:absent"),
                         Code.NONODE),
                 way("path DENIALS", Who.TRUSTED_OPERATORS, (client, server) -> get(client, "denials")),
+                way("path TENANTS", Who.TRUSTED_OPERATORS, (client, server) -> get(client, "tenants")),
+                way(
+                        "path CHANGE_TENANT",
+                        Who.TRUSTED_OPERATORS,
+                        (client, server) -> set(
+                                client,
+                                "tenant",
+                                TenantRequest.of("rotate", "absent")
+                                        .withPassword("new-password")
+                                        .text()),
+                        Code.NONODE),
+                way("opcode DELETE, the rules", Who.NOBODY, (client, server) -> delete(client, ROOT + "/rules/file")),
+                way(
+                        "path DELETE_TREE, the rules",
+                        Who.NOBODY,
+                        (client, server) -> delete(client, ROOT + "/tree" + ROOT + "/rules")),
+                way(
+                        "opcode SET_ACL, the rules",
+                        Who.NOBODY,
+                        (client, server) -> client.setACL(ROOT + "/rules/file", Ids.OPEN_ACL_UNSAFE, -1)),
                 way("path ACCESS", Who.EVERYBODY, (client, server) -> get(client, "access")),
                 way(
                         "path ACCESS, of another identity",

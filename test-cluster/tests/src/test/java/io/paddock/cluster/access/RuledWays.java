@@ -37,6 +37,12 @@ final class RuledWays {
     enum Need {
         STAT,
         READ,
+        /** For a listing, which above a grant shows only the children that lead to one. */
+        LIST,
+        /** For the data. Above a grant, only a znode that is missing or empty gives an answer. */
+        DATA,
+        /** For a listing with the data of each child that it shows. */
+        CHILD_DATA,
         ACL,
         WRITE,
         DELETE,
@@ -49,8 +55,16 @@ final class RuledWays {
 
         boolean isMet(DrawnRules rules, Tenant tenant, String path) {
             return switch (this) {
-                case STAT -> rules.grants(tenant, "r", path) || rules.leadsToOne(tenant, path);
+                case STAT, LIST -> rules.grants(tenant, "r", path) || rules.leadsToOne(tenant, path);
                 case READ -> rules.grants(tenant, "r", path);
+                case DATA ->
+                    rules.grants(tenant, "r", path)
+                            || (rules.leadsToOne(tenant, path) && !DrawnRules.EXISTING.contains(path));
+                case CHILD_DATA ->
+                    LIST.isMet(rules, tenant, path)
+                            && DrawnRules.childrenOf(path)
+                                    .noneMatch(child ->
+                                            LIST.isMet(rules, tenant, child) && !rules.grants(tenant, "r", child));
                 case ACL -> rules.grants(tenant, "ra", path) || rules.leadsToOne(tenant, path);
                 case WRITE -> rules.grants(tenant, "w", path);
                 case DELETE -> rules.grants(tenant, "d", path);
@@ -86,15 +100,15 @@ final class RuledWays {
     private static List<RuledWay> reads() {
         return List.of(
                 frame("exists", Need.STAT, path -> Requests.exists(1, path)),
-                frame("getData", Need.READ, path -> Requests.getData(1, path)),
-                frame("getChildren", Need.READ, path -> Requests.getChildren(1, path)),
-                frame("getChildren2", Need.READ, path -> request(OpCode.GET_CHILDREN_2, of(path).bool(false))),
+                frame("getData", Need.DATA, path -> Requests.getData(1, path)),
+                frame("getChildren", Need.LIST, path -> Requests.getChildren(1, path)),
+                frame("getChildren2", Need.LIST, path -> request(OpCode.GET_CHILDREN_2, of(path).bool(false))),
                 frame("getAcl", Need.ACL, path -> request(OpCode.GET_ACL, of(path))),
                 frame("count", Need.READ, path -> request(OpCode.GET_ALL_CHILDREN_NUMBER, of(path))),
                 frame("addWatch", Need.READ, path -> request(OpCode.ADD_WATCH, of(path).int32(0))),
                 frame("addWatch, recursive", Need.READ, path -> Requests.watchTree(1, path)),
-                frame("filteredList", Need.READ, path -> KeeperRequests.filteredList(path, ALL)),
-                frame("listWithData", Need.READ, path -> KeeperRequests.listWithStatAndData(path, ALL)),
+                frame("filteredList", Need.LIST, path -> KeeperRequests.filteredList(path, ALL)),
+                frame("listWithData", Need.CHILD_DATA, path -> KeeperRequests.listWithStatAndData(path, ALL)),
                 frame("listRecursive", Need.READ, path -> KeeperRequests.listRecursive(path, ANY)),
                 frame("checkNotExists", Need.STAT, path -> KeeperRequests.checkNotExists(path, ANY)),
                 frame("checkStat", Need.STAT, path -> KeeperRequests.checkStat(path, KeeperRequests.anyStat())));
@@ -122,34 +136,34 @@ final class RuledWays {
                 part("multi, createIfNotExists", Need.CREATE, path -> KeeperRequests.createIfNotExists(path, "", 0)),
                 part("multi, setData", Need.WRITE, path -> Requests.setData(1, path, TenantTree.dataOf(path))),
                 part("multi, removeRecursive", Need.DELETE, path -> KeeperRequests.removeRecursive(path, ANY)),
-                partRead("multiRead, getData", Need.READ, Visit::zooKeeper, path -> Requests.getData(1, path)),
-                partRead("multiRead, getChildren", Need.READ, Visit::zooKeeper, path -> Requests.getChildren(1, path)),
+                partRead("multiRead, getData", Need.DATA, Visit::zooKeeper, path -> Requests.getData(1, path)),
+                partRead("multiRead, getChildren", Need.LIST, Visit::zooKeeper, path -> Requests.getChildren(1, path)),
                 partRead("ClickHouse, exists", Need.STAT, Visit::clickHouse, path -> Requests.exists(1, path)),
-                partRead("ClickHouse, getData", Need.READ, Visit::clickHouse, path -> Requests.getData(1, path)));
+                partRead("ClickHouse, getData", Need.DATA, Visit::clickHouse, path -> Requests.getData(1, path)));
     }
 
     private static List<RuledWay> reserved() {
         String root = ReservedPathWays.ROOT;
         return List.of(
-                frame("children", Need.READ, path -> Requests.getData(1, root + "/children/1000=" + path)),
+                frame("children", Need.LIST, path -> Requests.getData(1, root + "/children/1000=" + path)),
                 frame("kinds", Need.STAT, path -> Requests.getData(1, root + "/kinds/elsewhere/" + path)),
                 frame("changes", Need.READ, path -> Requests.getData(1, root + "/changes/0x100000001" + path)),
                 frame("sequence", Need.CHILD, path -> Requests.setData(1, root + "/sequence" + path, "0")),
                 frame("tree", Need.DELETE, path -> Requests.delete(1, root + "/tree" + path)),
-                frame("quota", Need.READ, path -> Requests.getChildren(1, "/zookeeper/quota" + path)));
+                frame("quota", Need.LIST, path -> Requests.getChildren(1, "/zookeeper/quota" + path)));
     }
 
     private static List<RuledWay> routes() {
         String acl = "{\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"permissions\":\"cdrwa\"}]}";
         return List.of(
-                route("GET /v1/znodes%s?children=previews", Need.READ, ""),
+                route("GET /v1/znodes%s?children=previews", Need.DATA, ""),
                 route("GET /v1/znodes%s?encoding=none", Need.STAT, ""),
                 route("POST /v1/znodes%s", Need.CREATE, ""),
                 route("DELETE /v1/znodes%s?recursive=true", Need.DELETE, ""),
                 route("GET /v1/acls%s", Need.ACL, ""),
                 route("PUT /v1/acls%s", Need.ADMIN, acl),
                 route("GET /v1/trees%s", Need.READ, ""),
-                route("GET /v1/search%s?name=a", Need.READ, ""),
+                route("GET /v1/search%s?name=a", Need.LIST, ""),
                 route("GET /v1/revisions%s", Need.READ, ""),
                 route("GET /v1/changes%s", Need.READ, ""),
                 route("GET /v1/locks%s", Need.READ, ""),

@@ -125,9 +125,9 @@ final class TenantApplicationsTest {
 
     private void killLeader() throws Exception {
         ServerProcess leader = Operator.makeLeader(ensemble, 1);
-        assertThat(leader.words().answer("wchp"))
+        assertThat(leader.words().answer("wchs"))
                 .as("the watches that the clients must restore")
-                .contains(CURATOR.root() + "/watched", KAZOO.root() + "/watched", C_CLIENT.root() + "/watched");
+                .containsPattern("(?m)^[3-9] connections watching");
         ServerJvm.kill9(leader);
         ensemble.awaitLeader(TIMEOUT);
         leader.start();

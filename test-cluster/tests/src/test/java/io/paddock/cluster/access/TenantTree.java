@@ -14,6 +14,7 @@ import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Received;
 import io.paddock.cluster.wire.Request;
 import io.paddock.cluster.wire.Requests;
+import io.paddock.cluster.wire.WireReader;
 import io.paddock.cluster.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,7 +105,7 @@ final class TenantTree {
         client.call(Requests.sync(2, "/"), soon());
         List<String> expected = Stream.concat(
                         paths.stream().filter(path -> RuledWays.Need.STAT.isMet(rules, tenant, path)),
-                        paths.stream().filter(path -> rules.grants(tenant, "r", path)))
+                        paths.stream().filter(path -> RuledWays.Need.LIST.isMet(rules, tenant, path)))
                 .sorted()
                 .toList();
         List<String> heard =
@@ -124,7 +125,13 @@ final class TenantTree {
         DrawnRules.EXISTING.stream()
                 .filter(znode -> seen.text().contains(dataOf(znode)) && !rules.grants(visit.tenant(), "r", znode))
                 .forEach(znode -> faults.add(place + " shows " + znode));
-        if (Set.of(RuledWays.Need.STAT, RuledWays.Need.READ).contains(way.need())) {
+        if (way.need() == RuledWays.Need.LIST
+                && !way.isHttp()
+                && seen.isAllowed()
+                && DrawnRules.EXISTING.contains(path)) {
+            checkListing(visit, path, place);
+        }
+        if (way.need().compareTo(RuledWays.Need.ACL) < 0) {
             return;
         }
         Map<String, String> after = read();
@@ -136,6 +143,19 @@ final class TenantTree {
                 .forEach(znode -> faults.add(place + " changes " + znode));
         if (!changed.isEmpty()) {
             plant();
+        }
+    }
+
+    private void checkListing(Visit visit, String path, String place) throws Exception {
+        List<String> expected = DrawnRules.childrenOf(path)
+                .filter(child -> RuledWays.Need.LIST.isMet(rules, visit.tenant(), child))
+                .map(child -> child.substring(path.length() + 1))
+                .toList();
+        WireReader reply = new WireReader(
+                visit.zooKeeper().call(Requests.getChildren(1, path), soon()).body());
+        List<String> listed = reply.texts().stream().sorted().toList();
+        if (!listed.equals(expected)) {
+            faults.add(place + " lists " + listed + " instead of " + expected);
         }
     }
 

@@ -40,7 +40,8 @@ import tools.jackson.databind.ObjectMapper;
 
 /**
  * Tries every way into a real server with every {@link Caller}, with {@code /} open and closed, and with and without
- * {@code paddock.operators}. Then it draws access rules for them. The list of ways comes from the code, so a new one needs a row in one of the classes {@code
+ * {@code paddock.operators}. Then it draws access rules for them, and {@link RuleHistoriesTest} draws changes of the
+ * rules and of the ensemble. The list of ways comes from the code, so a new one needs a row in one of the classes {@code
  * ...Ways}.
  */
 final class WaysInTest {
@@ -50,6 +51,7 @@ final class WaysInTest {
     private static final Pattern LINK = Pattern.compile("href=\"/commands/(\\w+)\"");
 
     private static final String SETS_DATA = "opcode SET_DATA|route PUT /v1/znodes/.*";
+    private static final String LISTS_PATHS = "command (dump|wchc|wchp)|admin (dump|watches|watches_by_path)";
     private static final int RULE_ROUNDS = 3;
     private static final List<Way> WAYS = Stream.of(
                     ClientPortWays.all(),
@@ -154,6 +156,14 @@ final class WaysInTest {
         assertThat(outcomes.size())
                 .as("ways that were allowed, and denied")
                 .isGreaterThan(RuledWays.all().size() * 9 / 5);
+        server.useRules("ip:127.0.0.1 /solr r\n");
+        for (boolean isProxied : List.of(false, true)) {
+            String[] headers = isProxied ? new String[] {"X-Forwarded-For", "10.0.0.7"} : new String[0];
+            assertThat(HttpWays.send(Caller.ADMINISTRATOR, server, "GET /v1/znodes/solr", "", headers)
+                            .isAllowed())
+                    .as("the rule for an address applies")
+                    .isEqualTo(!isProxied);
+        }
         server.useRules(GuardedServer.OPEN_RULES);
         return wrong.stream().map(fault -> "seed " + seed + ": " + fault).toList();
     }
@@ -172,8 +182,8 @@ final class WaysInTest {
         List<String> wrong = new ArrayList<>();
         for (Way way : WAYS) {
             for (Caller caller : grants.keySet()) {
-                boolean isOpen = way.isOpenTo(caller, server)
-                        && (caller == Caller.SUPER_USER || isGranted(way, grants.get(caller)));
+                boolean isOpen =
+                        way.isOpenTo(caller, server) && (isUnruled(caller, way) || isGranted(way, grants.get(caller)));
                 faults(way, caller, server, isOpen)
                         .forEach(fault ->
                                 wrong.add(way.name() + " as " + caller + " with " + grants.get(caller) + ": " + fault));
@@ -182,7 +192,16 @@ final class WaysInTest {
         return wrong;
     }
 
+    /** The listings of all paths know no login. */
+    private static boolean isUnruled(Caller caller, Way way) {
+        return (caller == Caller.SUPER_USER || caller == Caller.LISTED_OPERATOR)
+                && !way.name().matches(LISTS_PATHS);
+    }
+
     private static boolean isGranted(Way way, String grant) {
+        if (way.name().matches(LISTS_PATHS)) {
+            return false;
+        }
         return switch (way.who()) {
             case READERS -> grant.startsWith(KAFKA);
             case OWNERS ->

@@ -112,6 +112,7 @@ final class AutomationTest {
                 "import-zookeeper",
                 "migrate",
                 "log",
+                "tenant",
                 "recover")) {
             assertThat(bash(home + "/bin/" + name + ".sh --help")).contains("  " + name + ".sh");
         }

@@ -91,7 +91,7 @@ final class KafkaTenantTest {
         kafka.startNode();
         Deadline.in(TIMEOUT).await("the broker registers", () -> {
             kafka.expectNodesAlive();
-            return answer(ensemble.server(1), "dump").contains("/kafka/controller");
+            return asKafka(kafka, "stat", "/kafka/controller").contains("ephemeralOwner");
         });
         kafka.startClient();
         Deadline.in(TIMEOUT)
@@ -124,7 +124,7 @@ final class KafkaTenantTest {
     /** The broker chooses its server at random, and must restore its watches at least once. */
     private void killLeaderAndTheBrokersServer() throws Exception {
         ServerProcess brokers = ensemble.servers().stream()
-                .filter(server -> answer(server, "wchp").contains("/kafka/brokers/topics"))
+                .filter(server -> answer(server, "wchs").matches("(?s).*Total watches:[1-9].*"))
                 .findFirst()
                 .orElseThrow();
         ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
