@@ -678,6 +678,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     }
 
     @Override
+    public PendingRequest renewed(PendingRequest read) {
+        return grants.renewed(read);
+    }
+
+    @Override
     public void deniedByAcl(Call call) {
         grants.deniedByAcl(call);
     }

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Applies the access rules to one connection: to its requests and events, and to its right to stay. Owned by its event
- * loop, except for {@link #mayHear} and {@link #deniedByAcl}.
+ * loop, except for {@link #mayHear}, {@link #renewed} and {@link #deniedByAcl}.
  */
 final class GrantCheck {
     /** A client that resumes a session has this long to log in, or its session timeout if that is shorter. */
@@ -35,7 +35,10 @@ final class GrantCheck {
     private final WithheldWatches withheld;
 
     private volatile Known known;
-    private Known reviewed;
+    private volatile Known reviewed;
+
+    /** All requests since then have met the rules of {@link #reviewed}. */
+    private volatile long reviewedNanos = System.nanoTime();
 
     /** An ephemeral of the session that the client could neither create nor delete. */
     private Optional<String> lostEphemeral = Optional.empty();
@@ -120,6 +123,9 @@ final class GrantCheck {
                     ? pipeline.findEphemeral(path -> !UngrantedClients.mayOwn(access, path))
                     : Optional.empty();
         }
+        if (hasNewRules) {
+            reviewedNanos = System.nanoTime();
+        }
         reviewed = now;
         pipeline.acceptWith(control::accepted);
         isLoggedOut = control.isLoggedOut(pipeline.presented());
@@ -156,7 +162,10 @@ final class GrantCheck {
         if (access.isUnrestricted()) {
             return call;
         }
-        boolean isOfSession = code == OpCode.CLOSE_SESSION || call.kind() == Call.Kind.GET_EPHEMERALS;
+        // An ephemeral of another client would make the owner look like a stranger.
+        boolean isOfSession = code == OpCode.CLOSE_SESSION
+                || call.kind() == Call.Kind.GET_EPHEMERALS
+                || (call.kind() == Call.Kind.WRITE && lostEphemeral.isPresent());
         if (isOfSession && session == Session.UNPROVEN && access.isEnforced()) {
             return new Call.Refused(ErrorCode.NO_AUTH, code == OpCode.CLOSE_SESSION);
         }
@@ -175,6 +184,17 @@ final class GrantCheck {
             checkIn(loginMs());
         }
         return now.orElse(new Call.Ping());
+    }
+
+    /** Returns a read, or its replacement if the rules have changed while it has waited. */
+    @SuppressWarnings("ReferenceEquality") // each change of the rules replaces the version
+    PendingRequest renewed(PendingRequest read) {
+        if ((control.current() == reviewed.version() && read.receivedNanos() - reviewedNanos > 0)
+                || !known().access().isEnforced()) {
+            return read;
+        }
+        Call call = new RequestGrants(known().access()).applyTo(read.call());
+        return call == read.call() ? read : read.withCall(call);
     }
 
     /** Returns whether the client may get the event of one of its watches, whose grant may have been withdrawn. */
@@ -253,7 +273,9 @@ final class GrantCheck {
      * if corrected rules admit it in time.
      */
     private void dismiss() {
-        if (session == Session.IN_USE) {
+        if (session == Session.IN_USE && isLoggedOut) {
+            ungranted.barEverywhere(bar());
+        } else if (session == Session.IN_USE) {
             ungranted.bar(bar(), UngrantedClients.nowMs());
         }
         close();

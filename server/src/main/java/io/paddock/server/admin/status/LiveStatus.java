@@ -1,5 +1,7 @@
 package io.paddock.server.admin.status;
 
+import io.paddock.server.security.rules.FileRules;
+import io.paddock.server.security.rules.RuleBook;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.compact.Texts;
 import io.paddock.machine.CoordinationMachine;
@@ -513,7 +515,10 @@ public final class LiveStatus implements ServerStatus {
 
     private static void measureRules(AccessControl control, ObjLongConsumer<Stat> gauge) {
         control.own().ifPresent(file -> gauge.accept(Stat.ACCESS_RULES_CHECKSUM, file.checksum()));
-        control.stored().file().ifPresent(file -> gauge.accept(Stat.ACCESS_RULES_STORED, file.checksum()));
+        if (!control.stored().equals(RuleBook.EMPTY)) {
+            Optional<FileRules> inForce = control.current().rules().book().file();
+            gauge.accept(Stat.ACCESS_RULES_STORED, inForce.map(FileRules::checksum).orElse(FileRules.NO_CHECKSUM));
+        }
         RuleMode mode = control.current().rules().mode();
         if (mode != RuleMode.OFF) {
             gauge.accept(Stat.ACCESS_RULES_ENFORCED, mode == RuleMode.ENFORCE ? 1 : 0);

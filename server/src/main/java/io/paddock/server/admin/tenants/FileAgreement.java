@@ -1,5 +1,6 @@
 package io.paddock.server.admin.tenants;
 
+import io.paddock.server.security.rules.RuleBook;
 import io.paddock.acl.Identity;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
@@ -22,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the rules of this server's file once a majority of the voters has the same ones. So a missing or outdated file on
- * one server changes nothing. Every server with such a file tries, and the first write wins. For one thread at a time.
+ * one server changes nothing. Every server with such a file tries, and the first write wins. Thread-safe.
  *
  * @param requestBytesMax the value of {@code jute.maxbuffer}, which a znode must not exceed in a backup
  */
@@ -48,9 +49,12 @@ record FileAgreement(RuleStore store, AccessControl control, LongSupplier zxid, 
                 || !hasMajority(own, inquiries)) {
             return;
         }
-        long now = zxid.getAsLong();
+        // Until the ensemble has stored anything, the file has been in force already.
+        FileRules dated = before.book().equals(RuleBook.EMPTY)
+                ? own
+                : own.after(before.book().file().orElse(FileRules.NONE), zxid.getAsLong());
         try {
-            write(before.book().file().map(earlier -> own.after(earlier, now)).orElse(own), before);
+            write(dated, before);
             audit.rulesStored(own.all().size(), own.mode().word());
         } catch (RefusedChangeException refused) {
             // The next run tries again, and health reports a file that stays unused.

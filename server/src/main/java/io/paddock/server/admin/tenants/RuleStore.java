@@ -98,6 +98,10 @@ public final class RuleStore implements RuleFollower {
         control.use(loaded.book(), isShared(machine), machine.position().zxid());
     }
 
+    boolean has(String name) {
+        return state.znode(RuleRecords.pathOf(name)).exists();
+    }
+
     Loaded loaded() {
         return loaded;
     }

@@ -59,6 +59,10 @@ record TenantChange(Parts parts, RuleStore.Loaded before, TenantOptions options,
             throw RefusedChangeException.conflict(
                     "The ensemble still writes the format of an earlier release; run 'upgrade finalize' first");
         }
+        if (book().equals(RuleBook.EMPTY) && parts.control().own().isPresent()) {
+            throw RefusedChangeException.conflict("This server follows a file with access rules that no majority of the voters has,"
+                    + " and the command would end them. Give all servers the same paddock.accessRules, or none");
+        }
         switch (request().action()) {
             case "mode" -> setMode();
             case "add" -> add();
@@ -92,14 +96,8 @@ record TenantChange(Parts parts, RuleStore.Loaded before, TenantOptions options,
         if (mode == RuleMode.ENFORCE && !parts.control().mayEnforce()) {
             throw RefusedChangeException.conflict("The rules cannot be enforced, because " + AccessControl.OPEN_PEERS);
         }
-        commit(
-                isOfFile
-                        ? RuleStore.removal(RuleRecords.MODE)
-                        : RuleStore.put(
-                                RuleRecords.MODE,
-                                RuleRecords.encode(mode),
-                                book().mode().isPresent()),
-                List.of());
+        byte[] data = isOfFile ? RuleRecords.encodeModeOfFile() : RuleRecords.encode(mode);
+        commit(RuleStore.put(RuleRecords.MODE, data, parts.store().has(RuleRecords.MODE)), List.of());
     }
 
     private void add() throws RefusedChangeException {
@@ -119,7 +117,15 @@ record TenantChange(Parts parts, RuleStore.Loaded before, TenantOptions options,
                             + " Run 'access mode enforce' first, or 'access mode trial' if applications already use this ensemble");
         }
         requireFree(name, root, login);
-        List<Command> steps = new ArrayList<>(roomFor(name));
+        List<Command> steps = new ArrayList<>();
+        Optional<Tenant> predecessor = Optional.ofNullable(book().tenants().get(name));
+        if (predecessor.isEmpty()) {
+            steps.addAll(roomFor(name));
+        } else if (!predecessor.get().login().equals(login)) {
+            Tenant former = predecessor.get().withoutName();
+            steps.addAll(roomFor(former.name()));
+            steps.add(RuleStore.put(former, book()));
+        }
         Tenant tenant = new Tenant(name, login, root, firstPasswords(login, root), limits, rules);
         parts.trees().requireNoOtherQuota(root);
         parts.trees().prepare(root, author);
@@ -168,6 +174,7 @@ record TenantChange(Parts parts, RuleStore.Loaded before, TenantOptions options,
         Set<String> named = fileRules().map(Rule::name).collect(Collectors.toSet());
         return book().tenants().values().stream()
                 .filter(other -> other.isRemoved() && !named.contains(Rule.nameOf(other.login())))
+                .filter(other -> !other.name().equals(request().name()))
                 .findFirst()
                 .map(other -> List.of(RuleStore.removal(RuleRecords.nameOf(other))))
                 .orElseThrow(() -> RefusedChangeException.conflict(
@@ -312,17 +319,19 @@ record TenantChange(Parts parts, RuleStore.Loaded before, TenantOptions options,
         commit(RuleStore.put(tenant.with(new Tenant.Passwords(current, List.of())), book()), List.of());
     }
 
-    /** Can be repeated, which continues the deletion of the data. */
+    /** Can be repeated, which completes an interrupted removal. */
     private void remove() throws RefusedChangeException {
         options.allowOnly("delete-data");
         Tenant tenant =
                 Optional.ofNullable(book().tenants().get(request().name())).orElseThrow(this::missing);
         if (!tenant.isRemoved()) {
             commit(RuleStore.put(tenant.removed(), book()), TenantTrees.unlimiting(tenant.root()));
-            ErrorCode unlimited = parts.limits().apply(Rule.nameOf(tenant.login()));
-            RefusedChangeException.requireDone(unlimited == ErrorCode.NO_NODE ? ErrorCode.OK : unlimited);
         } else if (request().has("delete-data")) {
             requireApart(tenant.root());
+        }
+        if (book().present().stream().noneMatch(other -> !other.equals(tenant) && other.login().equals(tenant.login()))) {
+            ErrorCode unlimited = parts.limits().apply(Rule.nameOf(tenant.login()));
+            RefusedChangeException.requireDone(unlimited == ErrorCode.NO_NODE ? ErrorCode.OK : unlimited);
         }
         if (request().has("delete-data") && !parts.trees().deleteSome(tenant.root(), author)) {
             throw new RefusedChangeException(

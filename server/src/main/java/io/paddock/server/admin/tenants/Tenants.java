@@ -1,5 +1,6 @@
 package io.paddock.server.admin.tenants;
 
+import io.paddock.server.security.rules.RuleBook;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
@@ -88,6 +89,9 @@ public final class Tenants {
                 request.get(),
                 config.auth().digestAlgorithm(),
                 config.auth().trustsAnyCa(config.clientPort().tls()));
+        if (agreement.isDue() && control.stored().equals(RuleBook.EMPTY)) {
+            agreement.run(inquiries);
+        }
         for (int attempt = 1; ; attempt++) {
             try {
                 new TenantChange(parts, store.loaded(), options, author).run();

@@ -1,5 +1,6 @@
 package io.paddock.server.request.pipeline;
 
+import io.paddock.server.request.PendingRequest;
 import io.paddock.outcome.Change;
 import io.paddock.server.request.wire.Call;
 import java.util.concurrent.Executor;
@@ -58,6 +59,11 @@ public interface ClientLink {
     /** Returns whether the access rules let the client get an event. The caller holds the publish lock. */
     default boolean mayHear(Change change) {
         return true;
+    }
+
+    /** Returns a read as the access rules permit it now. The caller holds the publish lock. */
+    default PendingRequest renewed(PendingRequest read) {
+        return read;
     }
 
     /** Reports a request that an ACL has denied. The caller holds the publish lock. */

@@ -165,7 +165,7 @@ final class RequestQueue {
         portionLeft = portion;
         StateStore store = parts.state().store();
         for (PendingRequest head = queue.peek(); portionLeft > 0 && isAnswerable(head); head = queue.peek()) {
-            UnloadedRecords missing = reads.answer(head, store.view(), OptionalLong.empty());
+            UnloadedRecords missing = reads.answer(link.renewed(head), store.view(), OptionalLong.empty());
             if (missing.isAwaitingTurn()) {
                 portionLeft = 0;
             } else if (missing.isNothing()) {
@@ -280,7 +280,7 @@ final class RequestQueue {
             return missing;
         }
         RecordingView recording = new RecordingView(view.get());
-        UnloadedRecords more = reads.answer(read, recording, found.count());
+        UnloadedRecords more = reads.answer(link.renewed(read), recording, found.count());
         boolean isLoaded = more.isNothing() || more.isAwaitingTurn();
         // The next load may evict what this attempt found in the cache, so it must bring those records too.
         return isLoaded || isAwaitingRoom ? more : missing.and(more).and(recording.lookups());
@@ -313,7 +313,7 @@ final class RequestQueue {
     /** A read changes no replicated state. So a failure closes its connection, and does not stop the server. */
     private UnloadedRecords answerInApply(PendingRequest read, ReadView view, OptionalLong count) {
         try {
-            return reads.answer(read, view, count);
+            return reads.answer(link.renewed(read), view, count);
         } catch (RuntimeException fault) {
             LOG.error("unexpected failure while answering {}; closing its connection", read, fault);
             onFailure.accept("internal error");

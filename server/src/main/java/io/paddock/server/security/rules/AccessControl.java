@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The access rules that are in force on this server: those that the ensemble has stored. Its own file stands in while the
- * ensemble has stored none, and on a standalone server, which is its own majority. Thread-safe, except for {@link #follow}.
+ * ensemble has stored nothing, and on a standalone server, which is its own majority. Thread-safe, except for {@link #follow}.
  */
 public final class AccessControl {
     /** Why {@link #mayEnforce} is false, with the remedy. */
@@ -237,9 +237,9 @@ public final class AccessControl {
      * @param zxid the last transaction of the state that has them
      */
     public synchronized void use(RuleBook book, boolean isShared, long zxid) {
-        if (stored.file().isEmpty() && book.file().isPresent()) {
+        if (stored.file().isEmpty() && !book.equals(RuleBook.EMPTY)) {
             // The file may have changed while this server was down.
-            own = own.map(rules -> rules.after(book.file().get(), zxid));
+            own = own.map(rules -> rules.after(book.file().orElse(FileRules.NONE), zxid));
         }
         stored = book;
         publish(isShared);
@@ -263,7 +263,7 @@ public final class AccessControl {
     /** A tool that rewrites the same rules must not erase the report. */
     private void publish(boolean isShared) {
         Version before = current;
-        RuleBook book = stored.file().isEmpty() || (isStandalone && own.isPresent()) ? stored.with(own) : stored;
+        RuleBook book = stored.equals(RuleBook.EMPTY) || (isStandalone && own.isPresent()) ? stored.with(own) : stored;
         if (book.equals(before.rules().book())) {
             current = isShared == before.isShared()
                     ? before

@@ -12,6 +12,12 @@ import java.util.zip.CRC32C;
  */
 public record FileRules(List<Rule> all, boolean isTrial, long checksum) {
 
+    /** No file has this checksum. */
+    public static final long NO_CHECKSUM = 1L << Integer.SIZE;
+
+    /** The file without a rule. */
+    public static final FileRules NONE = new FileRules(List.of(), false);
+
     /** Copies the rules. */
     public FileRules {
         all = List.copyOf(all);

@@ -1,5 +1,7 @@
 package io.paddock.server.security.rules;
 
+import io.paddock.acl.DigestIds;
+import java.util.stream.Stream;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
@@ -36,6 +38,7 @@ record RuleParser(String digestAlgorithm, boolean trustsAnyCa) {
     private static final Pattern FIELD =
             Pattern.compile("\\G[\\h\\f\\x1a]*+(?:#.*|\"((?:[^\"]++|\"\")*+)\"(?!\\H)|([^\\h\"\\x1a][^\\h\\x1a]*+)|$)");
 
+    private static final Pattern PATH = Pattern.compile("\\h/");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Cc}\\ufffd]");
 
     /**
@@ -74,9 +77,22 @@ record RuleParser(String digestAlgorithm, boolean trustsAnyCa) {
             return new FileRules(kept.stream().distinct().toList(), earlier.isTrial());
         }
 
+        /** The fault may be in the scheme, in the quotes around a subject, or at the end of a pasted hash. */
         private static boolean names(String line, Identity identity) {
-            // A subject has many spellings.
-            return line.contains(identity.scheme().equals(AclScheme.X509) ? AclScheme.X509 : identity.id());
+            String beforePath = PATH.split(line.replace("\"", ""), 2)[0].strip();
+            String id = beforePath.substring(beforePath.indexOf(':') + 1);
+            String word = id.split("\\h", 2)[0];
+            return switch (identity.scheme()) {
+                case AclScheme.X509 -> partsOf(id).equals(partsOf(identity.id()));
+                case AclScheme.DIGEST ->
+                    DigestIds.userOf(word).equals(DigestIds.userOf(identity.id()))
+                            && (identity.id().startsWith(word) || word.startsWith(identity.id()));
+                default -> word.equals(identity.id());
+            };
+        }
+
+        private static List<String> partsOf(String subject) {
+            return Stream.of(subject.toLowerCase(Locale.ROOT).replace(" ", "").split(",", -1)).sorted().toList();
         }
     }
 

@@ -105,7 +105,7 @@ public final class RuleRecords {
     /** Takes the data of a child, or its absence. */
     public void take(String name, Optional<byte[]> data) {
         if (name.equals(MODE)) {
-            mode = data.map(text -> modeIn(Lines.of(text)));
+            mode = data.map(Lines::of).filter(lines -> !lines.value(MODE).equals(FILE)).map(RuleRecords::modeIn);
         } else if (name.equals(FILE)) {
             index = data.map(Lines::of);
             isFileRead = false;
@@ -166,6 +166,11 @@ public final class RuleRecords {
     /** Returns the data of {@link #MODE}. */
     public static byte[] encode(RuleMode mode) {
         return bytesOf(Stream.of(MODE + "=" + mode.word()));
+    }
+
+    /** Returns the data of {@link #MODE} that lets the file decide. Without that record, a backup would bring its own. */
+    public static byte[] encodeModeOfFile() {
+        return bytesOf(Stream.of(MODE + "=" + FILE));
     }
 
     /** Returns the data of {@link #FILE}. */

@@ -1,8 +1,10 @@
 package io.paddock.server.security.rules;
 
+import java.nio.charset.StandardCharsets;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
 import java.util.List;
+import java.util.UUID;
 
 /**
  * An application with its subtree, its login and its limits.
@@ -60,6 +62,12 @@ public record Tenant(String name, Identity login, String root, Passwords passwor
     /** Returns what stays after its removal. */
     public Tenant removed() {
         return new Tenant(name, login, root, Passwords.NONE, Limits.NONE, List.of());
+    }
+
+    /** Returns this removed tenant under a name that no operator can choose, so that its login stays ended. */
+    public Tenant withoutName() {
+        UUID ofLogin = UUID.nameUUIDFromBytes(Rule.nameOf(login).getBytes(StandardCharsets.UTF_8));
+        return new Tenant("~" + ofLogin, login, root, passwords, limits, rules);
     }
 
     /** Returns this tenant with other passwords. */

@@ -1,5 +1,7 @@
 package io.paddock.server.security.rules;
 
+import java.util.Optional;
+import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -214,6 +216,39 @@ final class AccessControlTest {
     }
 
     @Test
+    void theFileOfOneServerOpensNothingOnceACommandHasSetTheMode() throws Exception {
+        write("world:anyone / cdrwa");
+        AccessControl control = openWith(ensemble() + "paddock.privatePeerNetwork=true\n");
+
+        control.use(new RuleBook(Optional.of(RuleMode.ENFORCE), Optional.empty(), new TreeMap<>()), true, 1);
+
+        assertThat(control.of(ANN).isStranger()).isTrue();
+    }
+
+    @Test
+    void aFaultyLineKeepsOnlyItsOwnIdentity() throws Exception {
+        String pasted = "digest:" + DigestIds.idOf("bob:kept", DigestIds.DEFAULT_ALGORITHM);
+        String leaked = "digest:" + DigestIds.idOf("eve:leaked", DigestIds.DEFAULT_ALGORITHM);
+        AccessControl control = open(String.join(
+                " /kafka r\n",
+                "sasl:kafka", "sasl:mirror", "ip:10.0.0.1", "x509:CN=gone", "\"x509:CN=Ann Lee,O=x\"", pasted, leaked, ""));
+        write(String.join(
+                "\n",
+                "sasl:valid /a r",
+                "sals:mirror /kafka r",
+                "ip:10.0.0.12 /a x",
+                "x509:O=x, CN=Ann Lee /kafka r",
+                pasted.substring(0, pasted.length() - 3) + " /kafka r",
+                "digest:eve:other /kafka r"));
+
+        loadsSettledFile(control);
+
+        assertThat(control.current().rules().all())
+                .map(Rule::name)
+                .containsExactly("sasl:valid", "sasl:mirror", "x509:CN=Ann Lee,O=x", "digest:bob");
+    }
+
+    @Test
     void aSubjectCountsInTheOrderOfOpenSslToo() throws Exception {
         AccessControl control = open("x509:O=Lee\\,Ltd,CN=ann /a r");
 
@@ -236,10 +271,7 @@ final class AccessControlTest {
     @Test
     void rulesAreEnforcedOnlyIfStrangersCannotConnectAsServers() throws Exception {
         write("sasl:ann /a r");
-        Files.writeString(directory.resolve("myid"), "1");
-        String ensemble = "dataDir=" + directory + "\nclientPort=2181\ninitLimit=5\nsyncLimit=2\npaddock.accessRules="
-                + directory.resolve("rules")
-                + "\nserver.1=10.0.0.1:2888:3888\nserver.2=10.0.0.2:2888:3888\nserver.3=10.0.0.3:2888:3888\n";
+        String ensemble = ensemble();
 
         assertThatIOException()
                 .isThrownBy(() -> openWith(ensemble))
@@ -253,6 +285,13 @@ final class AccessControlTest {
         loadsSettledFile(control);
         assertThat(control.current().rules().mode()).isEqualTo(RuleMode.TRIAL);
         assertThat(control.faultyLine()).hasValue(0);
+    }
+
+    private String ensemble() throws IOException {
+        Files.writeString(directory.resolve("myid"), "1");
+        return "dataDir=" + directory + "\nclientPort=2181\ninitLimit=5\nsyncLimit=2\npaddock.accessRules="
+                + directory.resolve("rules")
+                + "\nserver.1=10.0.0.1:2888:3888\nserver.2=10.0.0.2:2888:3888\nserver.3=10.0.0.3:2888:3888\n";
     }
 
     private AccessControl openWith(String settings) throws IOException, ConfigException {

@@ -1,5 +1,6 @@
 package io.paddock.shell.command.ensemble;
 
+import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.clients.TenantRequest;
 import io.paddock.clients.TenantRow;
 import io.paddock.provision.file.SecretSource;
@@ -156,7 +157,14 @@ public final class TenantCommand implements ShellCommand {
         String root = action.equals("add")
                 ? call.value("--root").orElse("/" + name)
                 : report.find(name).map(TenantRow::root).orElse("");
-        send(call, server, request(call, action).withPassword(password));
+        try {
+            send(call, server, request(call, action).withPassword(password));
+        } catch (KeeperException | ShellFailure failure) {
+            if (isGenerated && isUncertain(failure)) {
+                call.output().remark("If the change was made, the password is " + password);
+            }
+            throw failure;
+        }
         String servers = call.session().servers().replaceFirst("/.*", "");
         String login = call.value("--subject")
                 .map(subject -> "x509:" + subject)
@@ -185,6 +193,14 @@ public final class TenantCommand implements ShellCommand {
         if (!mode.equals("enforce")) {
             call.output().remark(TenantReport.UNPROTECTED);
         }
+    }
+
+    private static boolean isUncertain(Exception failure) {
+        return switch (failure) {
+            case ShellFailure explained -> explained.status().equals(ExitStatus.NO_CONNECTION);
+            case KeeperException.NoAuthException _ -> false;
+            default -> true;
+        };
     }
 
     private static String givenPassword(Invocation call) {

@@ -1,5 +1,6 @@
 package io.paddock.cluster.access;
 
+import io.paddock.cluster.wire.SlowReadingClient;
 import static io.paddock.cluster.access.GuardedServer.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -348,6 +349,45 @@ final class TenantsTest {
         assertThat(operator("ls", "/old/gone")).isEqualTo("[wide]\n");
         operator("tenant", "remove", "gone", "--delete-data", "--yes");
         assertThat(operator("ls", "/old")).isEqualTo("[]\n");
+    }
+
+    @Test
+    void aNameWithAnotherLoginDoesNotReviveTheFirstOne() throws Exception {
+        String first = loginOf("add renamed");
+        operator("tenant", "remove", "renamed", "--yes");
+        operator("tenant", "add", "renamed", "--sasl", "renamed");
+        operator("create", "/renamed/old", "", "digest:" + idOf(first) + ":cdrwa");
+        String other = loginOf("add neighbour --grant /renamed:r");
+
+        try (RawClient client = logIn(2, other, SHORT_MS)) {
+            client.call(Requests.authenticate(first), soon());
+            assertThat(client.call(Requests.getData(1, "/renamed/old"), soon()).error())
+                    .isEqualTo(Code.NOAUTH.intValue());
+        }
+        assertThat(operator("tenant", "list")).doesNotContain("~");
+    }
+
+    @Test
+    void aReadThatHasWaitedMeetsTheNewestRules() throws Exception {
+        int largeReads = 60;
+        operator("create", "/shared", "old");
+        String login = loginOf("add slow --grant /shared:r");
+        List<Request> requests = new ArrayList<>(List.of(
+                Requests.authenticate(login), Requests.create(1, "/slow/large", "x".repeat(1_000_000), 0)));
+        requests.addAll(Collections.nCopies(largeReads, Requests.getData(2, "/slow/large")));
+        requests.add(Requests.getData(3, "/shared"));
+        try (SlowReadingClient client =
+                SlowReadingClient.open(ensemble.server(1).address(), Handshake.forNewSession(LONG_MS))) {
+            client.send(requests);
+            assertThat(List.of(client.read(), client.read(), client.read())).allMatch(reply -> reply.error() == 0);
+
+            operator("tenant", "set", "slow", "--grant", "/shared:none");
+
+            for (int read = 1; read < largeReads; read++) {
+                assertThat(client.read().error()).isZero();
+            }
+            assertThat(client.read().error()).isEqualTo(Code.NOAUTH.intValue());
+        }
     }
 
     @Test

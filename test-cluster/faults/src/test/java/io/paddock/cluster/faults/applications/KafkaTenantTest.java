@@ -91,7 +91,8 @@ final class KafkaTenantTest {
         kafka.startNode();
         Deadline.in(TIMEOUT).await("the broker registers", () -> {
             kafka.expectNodesAlive();
-            return asKafka(kafka, "stat", "/kafka/controller").contains("ephemeralOwner");
+            // The broker's own znode and that of the controller.
+            return answer(ensemble.server(1), "mntr").matches("(?s).*zk_ephemerals_count\\t[2-9]\\n.*");
         });
         kafka.startClient();
         Deadline.in(TIMEOUT)
