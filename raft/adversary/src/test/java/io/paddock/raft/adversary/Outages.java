@@ -1,6 +1,5 @@
 package io.paddock.raft.adversary;
 
-import io.paddock.session.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -158,14 +157,8 @@ final class Outages {
         server.kill(false);
         server.start();
         awaitService(List.of(server));
-        if (ledger.isClosed()) {
-            return;
-        }
-        for (Session session : sessions.tableOf(server.state().store()).values()) {
-            if (session.owner().server() == server.id()) {
-                sessions.abandoned()
-                        .computeIfPresent(session.id(), (id, death) -> new Sessions.Death(death.timeoutMs(), true));
-            }
+        if (!ledger.isClosed()) {
+            sessions.restarted(server);
         }
     }
 

@@ -93,6 +93,15 @@ final class Sessions {
         abandoned.put(session, death);
     }
 
+    /** Notes that the next process of a server cannot know whether its dead clients had just moved. It must be running. */
+    void restarted(Server server) {
+        for (Session session : tableOf(server.state().store()).values()) {
+            if (session.owner().server() == server.id()) {
+                abandoned.computeIfPresent(session.id(), (_, death) -> new Death(death.timeoutMs(), true));
+            }
+        }
+    }
+
     Map<Long, Death> abandoned() {
         return abandoned;
     }

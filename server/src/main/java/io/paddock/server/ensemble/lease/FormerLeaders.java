@@ -25,7 +25,14 @@ import java.util.function.LongSupplier;
  * </ul>
  *
  * <p>Only a leader gets reports, so it passes this knowledge to its successor. The successor expires nothing before that, because
- * it watches the sender. All this only delays expiries, so it cannot shorten the margin of a lock.
+ * it watches the sender. A process that ends takes its knowledge along, so each server also remembers whom it has followed:
+ *
+ * <ul>
+ *   <li>If a former leader's process ends, the recent leaders before it count as heard until then, and are watched again.
+ *   <li>A leader whose process has seen no other leader uses the memory of its followers.
+ * </ul>
+ *
+ * <p>All this only delays expiries, so it cannot shorten the margin of a lock.
  *
  * <p>Thread-safe. The time is an argument, in ms of a monotonic clock.
  */
@@ -39,6 +46,12 @@ public final class FormerLeaders {
      * server that flaps for ever would keep the locks of dead clients for ever.
      */
     private static final int DOUBT_SYNC_LIMITS = 3;
+
+    /**
+     * A leader that was lost longer ago than so many {@code syncLimit}s is not watched again. Without this bound, a server that
+     * is gone for good would delay the locks after each later crash of a leader.
+     */
+    private static final int MEMORY_SYNC_LIMITS = 6;
 
     private final int self;
     private final LeaseRule rule;
@@ -54,6 +67,17 @@ public final class FormerLeaders {
 
     @GuardedBy("this")
     private Optional<Predecessor> followed = Optional.empty();
+
+    /** When each leader before {@link #followed} was lost. {@link #GONE} stands for those whose process has ended. */
+    @GuardedBy("this")
+    private final Map<Integer, Long> remembered = new TreeMap<>();
+
+    @GuardedBy("this")
+    private boolean hasLed;
+
+    /** When the last term of this server began, if its process had seen no leader before. */
+    @GuardedBy("this")
+    private OptionalLong uninformedSinceMs = OptionalLong.empty();
 
     /** The leader before the last term that this server has led. */
     @GuardedBy("this")
@@ -71,8 +95,11 @@ public final class FormerLeaders {
         this.longestTickMs = longestTickMs;
     }
 
-    /** Records that this server follows another one. */
-    synchronized void follows(int leader, long term, long nowMs) {
+    /** Records that this server follows another one. See {@link #startLeading} for the arguments. */
+    synchronized void follows(int leader, long term, long leaseMs, long endedTerm, long nowMs) {
+        if (followed.filter(former -> former.term() != term).isPresent()) {
+            var _ = leave(leaseMs, endedTerm);
+        }
         // An election timeout is shorter than a step, and so is the time between two calls.
         followed = Optional.of(new Predecessor(leader, term, nowMs - 2 * rule.stepMs()));
     }
@@ -85,15 +112,35 @@ public final class FormerLeaders {
      */
     synchronized void startLeading(long leaseMs, long endedTerm, long nowMs) {
         reports.clear();
-        predecessor = followed.map(
-                former -> new Predecessor(former.server(), former.term(), Math.max(leaseMs, former.heardMs())));
-        followed = Optional.empty();
+        predecessor = leave(leaseMs, endedTerm);
+        uninformedSinceMs = hasLed || predecessor.isPresent() ? OptionalLong.empty() : OptionalLong.of(nowMs);
+        hasLed = true;
         predecessor.ifPresent(former -> {
             watch(former.server(), former.heardMs());
             if (former.term() <= endedTerm) {
                 ended(former.server(), nowMs);
             }
         });
+    }
+
+    /** Remembers and returns the leader that this server has followed until now. */
+    @GuardedBy("this")
+    private Optional<Predecessor> leave(long leaseMs, long endedTerm) {
+        Optional<Predecessor> left = followed.map(
+                former -> new Predecessor(former.server(), former.term(), Math.max(leaseMs, former.heardMs())));
+        followed = Optional.empty();
+        left.ifPresent(former -> {
+            remembered.remove(former.server());
+            remembered.put(former.term() <= endedTerm ? GONE : former.server(), former.heardMs());
+        });
+        return left;
+    }
+
+    /** Returns whom this server has followed before its present leader, which may have seen none of them. */
+    synchronized List<Silence> recollection(long nowMs) {
+        return remembered.entrySet().stream()
+                .map(leader -> Silence.ofFollowed(leader.getKey(), nowMs - leader.getValue()))
+                .toList();
     }
 
     /** Returns what the leader must learn from this server, until {@link #handedOver}. */
@@ -124,11 +171,14 @@ public final class FormerLeaders {
         Reports known = before == null ? new Reports(nowMs, nowMs, nowMs) : before;
         Reports after = new Reports(known.firstMs(), isSteady ? known.steadyMs() : nowMs, nowMs);
         reports.put(server, after);
+        // A sender that gets no answer repeats what it knows.
+        if (before == null && uninformedSinceMs.isPresent()) {
+            recall(silences, uninformedSinceMs.getAsLong(), nowMs);
+        }
         for (Silence silence : silences) {
             if (silence.isOfServer() && silence.owner() == server) {
                 ended(server, nowMs);
-            } else if (silence.isOfServer() && before == null) {
-                // A sender that gets no answer repeats its handover.
+            } else if (silence.isOfServer() && silence.followed().isEmpty() && before == null) {
                 takeOver((int) silence.owner(), nowMs - silence.ageMs());
             }
         }
@@ -147,6 +197,25 @@ public final class FormerLeaders {
             watch(server, nowMs);
         }
         return isSteady ? OptionalLong.empty() : OptionalLong.of(heardMs);
+    }
+
+    /** Does what the sender would have done as the leader. If it has followed this server, that was an earlier process. */
+    @GuardedBy("this")
+    private void recall(List<Silence> silences, long startMs, long nowMs) {
+        Map<Integer, Long> told = new TreeMap<>();
+        for (Silence silence : silences) {
+            silence.followed()
+                    .ifPresent(
+                            leader -> told.merge(leader == self ? GONE : leader, nowMs - silence.ageMs(), Math::max));
+        }
+        told.forEach((leader, lostMs) -> remembered.merge(leader, lostMs, Math::max));
+        told.entrySet().stream().max(Map.Entry.comparingByValue()).ifPresent(last -> {
+            if (last.getKey() == GONE) {
+                replaceEnded(last.getValue(), startMs);
+            } else {
+                takeOver(last.getKey(), last.getValue());
+            }
+        });
     }
 
     @GuardedBy("this")
@@ -169,12 +238,27 @@ public final class FormerLeaders {
         }
     }
 
-    /** ZooKeeper does not wait for a leader whose process has ended, and may have replaced it long before. */
     @GuardedBy("this")
     private void ended(int server, long atMs) {
+        remembered.remove(server);
         Long heardMs = watched.remove(server);
         if (heardMs != null) {
-            watch(GONE, Math.min(heardMs, atMs - rule.syncLimitMs()));
+            replaceEnded(heardMs, atMs);
+        }
+    }
+
+    /**
+     * ZooKeeper does not wait for a leader whose process has ended, and may have replaced it long before. But it may still have
+     * an earlier one, which that process was watching.
+     */
+    @GuardedBy("this")
+    private void replaceEnded(long heardMs, long atMs) {
+        watch(GONE, Math.min(heardMs, atMs - rule.syncLimitMs()));
+        for (Map.Entry<Integer, Long> leader : remembered.entrySet()) {
+            long lostMs = leader.getValue();
+            if (leader.getKey() != GONE && atMs - lostMs < MEMORY_SYNC_LIMITS * rule.syncLimitMs()) {
+                takeOver(leader.getKey(), Math.max(heardMs, lostMs));
+            }
         }
     }
 

@@ -234,12 +234,16 @@ public final class LeaseKeeper implements ClientLease {
     private List<Silence> follow(long term, boolean isAcknowledged) {
         raft.leader().stream()
                 .filter(leader -> leader != self)
-                .forEach(leader -> formerLeaders.follows(leader, term, sentMs));
+                .forEach(
+                        leader -> formerLeaders.follows(leader, term, lease.startMs(), raft.endedLeaderTerm(), sentMs));
         // A leader that has just been deposed may have acknowledged its own request.
         if (isAcknowledged && term > clock.term()) {
             formerLeaders.handedOver();
         }
         List<Silence> news = new ArrayList<>(term > clock.term() ? formerLeaders.handover(sentMs) : List.of());
+        if (!isAcknowledged) {
+            news.addAll(formerLeaders.recollection(sentMs));
+        }
         if (sentMs >= stoppingMs || !lease.hasStarted()) {
             news.add(formerLeaders.endOfProcess());
         }

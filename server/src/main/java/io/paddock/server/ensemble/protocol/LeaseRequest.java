@@ -1,6 +1,7 @@
 package io.paddock.server.ensemble.protocol;
 
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
@@ -35,9 +36,24 @@ public record LeaseRequest(
         /** No session has this id, so a leader of 0.7.0 skips such a silence. */
         private static final long NO_SESSION = 0;
 
+        /** Is added to the id of a leader that the sender has only followed. */
+        private static final long FOLLOWED = 1L << 48;
+
         /** Returns the silence of a server, whose id is the owner. A server names itself if its process is new or ends. */
         public static Silence ofServer(int server, long ageMs) {
             return new Silence(NO_SESSION, server, ageMs);
+        }
+
+        /** Returns how long ago the sender has lost a leader that it followed. That server may have been heard since. */
+        public static Silence ofFollowed(int leader, long ageMs) {
+            return new Silence(NO_SESSION, FOLLOWED + leader, ageMs);
+        }
+
+        /** Returns the leader if this comes from {@link #ofFollowed}. */
+        public OptionalInt followed() {
+            return isOfServer() && owner > Integer.MAX_VALUE
+                    ? OptionalInt.of((int) (owner - FOLLOWED))
+                    : OptionalInt.empty();
         }
 
         /** Returns whether it is that of a server. */

@@ -19,7 +19,7 @@ final class FormerLeadersTest {
 
     @BeforeEach
     void elect() {
-        second.follows(1, 1, 101_000);
+        second.follows(1, 1, 0, NO_TERM, 101_000);
         second.startLeading(100_000, NO_TERM, 102_000);
     }
 
@@ -67,7 +67,7 @@ final class FormerLeadersTest {
 
     @Test
     void aLeaderWhoseProcessHasEndedIsNotAwaited() {
-        third.follows(1, 1, 100_000);
+        third.follows(1, 1, 0, NO_TERM, 100_000);
 
         third.startLeading(100_000, 1, 100_500);
 
@@ -84,7 +84,7 @@ final class FormerLeadersTest {
 
     @Test
     void anOldLeaseDoesNotDateTheLossOfALeaderThatWasFollowedSince() {
-        third.follows(1, 1, 101_000);
+        third.follows(1, 1, 0, NO_TERM, 101_000);
 
         third.startLeading(50_000, NO_TERM, 102_000);
 
@@ -176,8 +176,96 @@ final class FormerLeadersTest {
         assertThat(second.restartMs(LATE_MS)).isEqualTo(112_000);
     }
 
+    @Test
+    void aLeaderWhoseSuccessorHasEndedIsAwaitedFromThatEnd() {
+        followSecondUntil(104_000);
+
+        third.startLeading(104_000, 2, 104_500);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(116_000);
+    }
+
+    @Test
+    void theNewProcessOfTheSuccessorHasTheSameEffect() {
+        followSecondUntil(104_000);
+        third.startLeading(104_000, NO_TERM, 106_000);
+
+        third.reported(2, List.of(second.endOfProcess()), 107_000);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(116_000);
+    }
+
+    @Test
+    void anEarlierLeaderThatAnswersDoesNotDelayTheRestartAfterACrash() {
+        followSecondUntil(104_000);
+        third.startLeading(104_000, 2, 104_500);
+
+        report(third, 1, 105_000, 115_000);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(106_500);
+    }
+
+    @Test
+    void aLeaderThatWasLostLongAgoDoesNotDelayTheRestartAfterACrash() {
+        followSecondUntil(160_000);
+
+        third.startLeading(160_000, 2, 160_500);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(162_500);
+    }
+
+    @Test
+    void aLeaderWhoseEndWasSeenIsNotAwaitedAfterTheNextCrash() {
+        third.follows(1, 1, 99_000, NO_TERM, 100_000);
+        third.follows(2, 2, 100_000, 1, 101_000);
+
+        third.startLeading(104_000, 2, 104_500);
+
+        assertThat(third.restartMs(LATE_MS)).isEqualTo(106_500);
+    }
+
+    @Test
+    void aNewProcessLearnsOfItsPredecessorFromAFollower() {
+        FormerLeaders restarted = new FormerLeaders(2, RULE, RULE::tickMs);
+        restarted.startLeading(NO_RESTART, NO_TERM, 102_000);
+        followSecondUntil(102_000);
+
+        restarted.reported(3, third.recollection(102_000), 102_000);
+
+        assertThat(restarted.restartMs(LATE_MS)).isEqualTo(112_000);
+    }
+
+    @Test
+    void aSuccessorThatRestartsAndLeadsAgainGoesOnWaiting() {
+        FormerLeaders restarted = new FormerLeaders(2, RULE, RULE::tickMs);
+        restarted.startLeading(NO_RESTART, NO_TERM, 106_000);
+        followSecondUntil(104_000);
+        third.follows(2, 3, 104_000, NO_TERM, 106_000);
+
+        restarted.reported(3, third.recollection(106_000), 106_000);
+        assertThat(restarted.restartMs(LATE_MS)).isEqualTo(116_000);
+
+        report(restarted, 1, 107_000, 117_000);
+        assertThat(restarted.restartMs(LATE_MS)).isEqualTo(108_000);
+    }
+
+    @Test
+    void aLeaderThatKnowsItsPredecessorIgnoresTheMemoryOfItsFollowers() {
+        report(second, 1, 103_000, 113_000);
+
+        second.reported(3, List.of(Silence.ofFollowed(4, 1_000)), 113_000);
+
+        assertThat(second.restartMs(LATE_MS)).isEqualTo(NO_RESTART);
+    }
+
+    private void followSecondUntil(long lastMs) {
+        third.follows(1, 1, 100_000, NO_TERM, 101_000);
+        third.follows(2, 2, 100_000, NO_TERM, 102_000);
+        third.follows(2, 2, lastMs - 1_000, NO_TERM, lastMs);
+    }
+
     private void electThird(long leaseMs) {
-        third.follows(2, 2, leaseMs + 1_000);
+        third.follows(2, 2, 0, NO_TERM, leaseMs + 1_000);
         third.startLeading(leaseMs, NO_TERM, leaseMs + 2_000);
     }
 

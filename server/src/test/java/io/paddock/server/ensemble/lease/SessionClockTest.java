@@ -383,7 +383,7 @@ final class SessionClockTest {
 
     /** Leads from 9 s. */
     private void succeedServer2(long leaseMs) {
-        formerLeaders.follows(2, 1, leaseMs);
+        formerLeaders.follows(2, 1, leaseMs, -1, leaseMs);
         formerLeaders.startLeading(leaseMs, -1, 9_000);
         lead(RULE, 9_000);
         assertThat(expired(9_000)).isEmpty();
