@@ -4,9 +4,12 @@ import io.paddock.command.Command;
 import io.paddock.machine.Decision;
 import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
+import io.paddock.past.PastRecord;
 import io.paddock.past.PastStatus;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.ensemble.replica.LogReplayer;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** Replaces the times in a query by zxids, for a log that a wrong clock has written to. Owned by one thread. */
 final class MomentResolver implements LogReplayer.Observer {
@@ -21,11 +24,46 @@ final class MomentResolver implements LogReplayer.Observer {
     /**
      * A query that needs no {@link Timeline}.
      *
-     * @param isWidened whether it lists changes that may lie outside the period that the user has asked for
+     * @param doubts the ends of its period
      */
-    record Resolved(PastQuery query, boolean isWidened) {}
+    record Resolved(PastQuery query, List<Doubt> doubts) {
+        /** Takes a query whose times are correct. */
+        Resolved(PastQuery query) {
+            this(query, List.of());
+        }
 
-    /** The first and the last transaction that can have been the latest one at a moment. */
+        /** Returns a receiver that rejects the query at the first change that may lie outside the user's period. */
+        Consumer<PastRecord> checking(Consumer<PastRecord> result) {
+            return record -> {
+                if (record instanceof PastRecord.Changed change) {
+                    requireCertain(change.zxid());
+                }
+                result.accept(record);
+            };
+        }
+
+        /** @throws QueryRejectedException if this transaction may lie on either side of an end of the period */
+        void requireCertain(long zxid) {
+            for (Doubt doubt : doubts) {
+                if (zxid > doubt.firstZxid() && zxid <= doubt.lastZxid()) {
+                    throw doubt.rejection("");
+                }
+            }
+        }
+    }
+
+    /** A moment, with the first and the last transaction that can have been the latest one then. */
+    record Doubt(Moment moment, long firstZxid, long lastZxid) {
+        private QueryRejectedException rejection(String advice) {
+            return new QueryRejectedException(
+                    PastStatus.State.OUT_OF_REACH,
+                    "the log cannot resolve the moment " + moment
+                            + ", because a server's clock was wrong; choose a zxid from " + Moment.ofZxid(firstZxid)
+                            + " to " + Moment.ofZxid(lastZxid) + advice);
+        }
+    }
+
+    /** Finds a {@link Doubt}. */
     private static final class Candidates {
         private final Moment wanted;
         private long firstZxid;
@@ -50,6 +88,10 @@ final class MomentResolver implements LogReplayer.Observer {
 
         Moment momentOf(long zxid) {
             return wanted.kind() == Moment.Kind.TIME ? Moment.ofZxid(zxid) : wanted;
+        }
+
+        Doubt doubt(long baseZxid) {
+            return new Doubt(wanted, Math.max(baseZxid, firstZxid), lastZxid);
         }
 
         boolean areSeveral() {
@@ -113,18 +155,14 @@ final class MomentResolver implements LogReplayer.Observer {
     }
 
     /**
-     * Returns the query after the replay. A list of changes gets all that can belong to its period.
+     * Returns the query after the replay. Its period has all changes that can belong to it, see {@link
+     * Resolved#checking}.
      *
      * @throws QueryRejectedException if it asks for znodes, and several states of them can be meant
      */
     Resolved finish() {
         if (query.kind().hasZnodes() && at.areSeveral()) {
-            throw new QueryRejectedException(
-                    PastStatus.State.OUT_OF_REACH,
-                    "the log cannot resolve the moment " + query.at()
-                            + ", because a server's clock was wrong; choose a zxid from "
-                            + Moment.ofZxid(Math.max(baseZxid, at.firstZxid)) + " to " + Moment.ofZxid(at.lastZxid)
-                            + ", whose changes 'log' lists");
+            throw at.doubt(baseZxid).rejection(", whose changes 'log' lists");
         }
         return new Resolved(
                 new PastQuery(
@@ -134,6 +172,6 @@ final class MomentResolver implements LogReplayer.Observer {
                         until.momentOf(until.lastZxid),
                         query.last(),
                         query.filter()),
-                query.kind() == PastQuery.Kind.LOG && (at.areSeveral() || until.areSeveral()));
+                List.of(at.doubt(baseZxid), until.doubt(baseZxid)));
     }
 }

@@ -186,19 +186,19 @@ public final class PastReadings implements AutoCloseable {
         };
         try (DataOutputStream out =
                 new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(reading.file())))) {
-            MomentResolver.Resolved resolved = new MomentResolver.Resolved(query, false);
+            MomentResolver.Resolved resolved = new MomentResolver.Resolved(query);
             if (MomentResolver.hasTime(query) && mayHaveWrongTimes(now, asked)) {
                 resolved = new Replay(past.files(), query, viewer, Optional.of(now), progress)
                         .resolve(past.linkBase(Moment.BEGINNING, work.store(1)), work, asked);
             }
             Replay.Summary summary = new Replay(past.files(), resolved.query(), viewer, Optional.of(now), progress)
-                    .run(past.linkBase(resolved.query().at(), work.store(1)), work, record -> {
+                    .run(past.linkBase(resolved.query().at(), work.store(1)), work, resolved.checking(record -> {
                         requireWanted(reading);
                         write(record, out);
-                    });
+                    }));
             return query.at().kind() == Moment.Kind.TIME && query.kind().hasZnodes()
                     ? new Replay.Summary(summary.zxid(), query.at().value(), summary.remark())
-                    : summary.of(resolved);
+                    : summary;
         } finally {
             DataDirectory.delete(scratch);
         }

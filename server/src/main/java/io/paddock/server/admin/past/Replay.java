@@ -44,15 +44,7 @@ public final class Replay {
      * @param zxid the last transaction in the znodes
      * @param remark describes what the result lacks, or is empty
      */
-    record Summary(long zxid, long timeMs, String remark) {
-        /** Returns the summary with what a user must know about the resolution of the query's times. */
-        Summary of(MomentResolver.Resolved resolved) {
-            String widened = "a server's clock was wrong, so the list can include changes from outside that period";
-            return resolved.isWidened()
-                    ? new Summary(zxid, timeMs, remark.isEmpty() ? widened : remark + "; " + widened)
-                    : this;
-        }
-    }
+    record Summary(long zxid, long timeMs, String remark) {}
 
     /**
      * @param present where a running server is; the log of a stopped one is read to its end
@@ -75,7 +67,7 @@ public final class Replay {
     public static String offline(PastFiles files, PastQuery query, Path scratch, Consumer<PastRecord> result)
             throws IOException, InterruptedException {
         DataDirectory work = new DataDirectory(scratch, scratch);
-        MomentResolver.Resolved resolved = new MomentResolver.Resolved(query, false);
+        MomentResolver.Resolved resolved = new MomentResolver.Resolved(query);
         if (MomentResolver.hasTime(query)) {
             resolved = new Replay(files, query, Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
                     .resolve(
@@ -83,10 +75,13 @@ public final class Replay {
                             work,
                             Present.at(System.currentTimeMillis()));
         }
-        return new Replay(files, resolved.query(), Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
-                .run(files.linkBase(resolved.query().at(), work.store(1)), work, result)
-                .of(resolved)
-                .remark();
+        try {
+            return new Replay(files, resolved.query(), Viewer.UNRESTRICTED, Optional.empty(), percent -> {})
+                    .run(files.linkBase(resolved.query().at(), work.store(1)), work, resolved.checking(result))
+                    .remark();
+        } catch (QueryRejectedException rejected) {
+            throw new IOException(rejected.getMessage(), rejected);
+        }
     }
 
     /** Returns the query with zxids in place of doubtful times. Replays like {@link #run}, and then empties {@code work}. */
@@ -111,7 +106,7 @@ public final class Replay {
                 () -> false,
                 (entry, _, index) -> timeline.add(index, EntryCodec.decodeEntry(ByteBuffer.wrap(entry))));
         if (timeline.finish(now)) {
-            return new MomentResolver.Resolved(query, false);
+            return new MomentResolver.Resolved(query);
         }
         MomentResolver resolver = new MomentResolver(query, oldest.zxid());
         if (!oldest.isEmpty()) {

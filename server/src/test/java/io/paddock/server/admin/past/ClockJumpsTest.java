@@ -255,18 +255,24 @@ final class ClockJumpsTest {
             trueMs = Math.min(ensemble.nowMs, trueMs);
             long earliest = ensemble.zxidAt(trueMs - TOLERANCE_MS);
             long latest = ensemble.zxidAt(trueMs + TOLERANCE_MS);
-            assertThat(ensemble.resolve(server, PastQuery.Kind.LOG, trueMs))
-                    .as("changes since %d at server %d in %s", trueMs, server.id, story)
-                    .isLessThanOrEqualTo(latest);
-            try {
-                assertThat(ensemble.resolve(server, PastQuery.Kind.ZNODE, trueMs))
-                        .as("state at %d at server %d in %s", trueMs, server.id, story)
-                        .isBetween(earliest, latest);
-                answers++;
-            } catch (QueryRejectedException _) {
-                refusals++;
+            for (PastQuery.Kind kind : List.of(PastQuery.Kind.LOG, PastQuery.Kind.ZNODE)) {
+                try {
+                    assertThat(ensemble.resolve(server, kind, trueMs))
+                            .as("%s at %d at server %d in %s", kind, trueMs, server.id, story)
+                            .isBetween(earliest, latest);
+                    answers++;
+                } catch (QueryRejectedException rejected) {
+                    assertThat(firstZxidIn(rejected.getMessage()))
+                            .as("range for %s at %d at server %d in %s", kind, trueMs, server.id, story)
+                            .isLessThanOrEqualTo(latest);
+                    refusals++;
+                }
             }
         }
+    }
+
+    private static long firstZxidIn(String rejection) {
+        return Long.decode(rejection.replaceFirst(".* a zxid from (\\S+) to .*", "$1"));
     }
 
     @ParameterizedTest

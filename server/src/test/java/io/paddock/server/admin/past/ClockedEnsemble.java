@@ -283,7 +283,15 @@ final class ClockedEnsemble implements AutoCloseable {
                     log.get(index).zxid(),
                     timeline.moments(index, log.get(index).entry().timeMs()));
         }
-        return resolver.finish().query().at().value();
+        MomentResolver.Resolved resolved = resolver.finish();
+        if (kind == PastQuery.Kind.LOG) {
+            log.stream()
+                    .flatMap(written -> written.steps().stream())
+                    .map(Decision.Step::outcome)
+                    .filter(outcome -> !outcome.changes().isEmpty())
+                    .forEach(outcome -> resolved.requireCertain(outcome.zxid()));
+        }
+        return resolved.query().at().value();
     }
 
     /** Returns the last transaction at a true time. */

@@ -62,15 +62,37 @@ final class WrongClockReplayTest {
     }
 
     @Test
+    void aListThatMayHaveChangesFromOutsideItsPeriodIsRejected() throws Exception {
+        PastFiles files = write(8);
+
+        assertThatThrownBy(() -> changes(files, ago(25), Moment.END, 0))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("choose a zxid from 0x100000003 to 0x100000004");
+        assertThatThrownBy(() -> changes(files, Moment.BEGINNING, ago(25), 0))
+                .hasMessageContaining("choose a zxid from 0x100000003 to 0x100000004");
+    }
+
+    @Test
+    void theNewestChangesAreListedIfTheyCertainlyBelongToThePeriod() throws Exception {
+        assertThat(changes(write(8), ago(25), Moment.END, 2)).containsExactly(SESSION_ZXID + 4, SESSION_ZXID + 5);
+    }
+
+    @Test
     void theLogOfAStoppedServerDoesNotEndAtATimeFromTheFuture() throws Exception {
-        PastQuery query = new PastQuery(PastQuery.Kind.LOG, "/", ago(45), ago(15), 0);
+        assertThat(changes(write(8), Moment.ofZxid(SESSION_ZXID + 1), ago(15), 0))
+                .containsExactly(SESSION_ZXID + 2, SESSION_ZXID + 3, SESSION_ZXID + 4);
+    }
+
+    private List<Long> changes(PastFiles files, Moment since, Moment until, int last)
+            throws IOException, InterruptedException {
         List<Long> zxids = new ArrayList<>();
-
-        String remark =
-                Replay.offline(write(8), query, scratch(), record -> zxids.add(((PastRecord.Changed) record).zxid()));
-
-        assertThat(zxids).containsExactly(SESSION_ZXID + 2, SESSION_ZXID + 3, SESSION_ZXID + 4);
-        assertThat(remark).contains("changes from outside that period");
+        String remark = Replay.offline(
+                files,
+                new PastQuery(PastQuery.Kind.LOG, "/", since, until, last),
+                scratch(),
+                record -> zxids.add(((PastRecord.Changed) record).zxid()));
+        assertThat(remark).isEmpty();
+        return zxids;
     }
 
     private long zxidAt(PastFiles files, int minutesAgo) throws IOException, InterruptedException {
