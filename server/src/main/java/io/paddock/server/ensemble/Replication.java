@@ -282,6 +282,7 @@ public final class Replication {
     private ReplicaEvents events(ConnectedClients connections, RequestSettings settings) {
         return new ReplicaEvents(
                 this::startLeading,
+                this::leaderFound,
                 membership.peers(),
                 writePath,
                 connections,
@@ -375,6 +376,12 @@ public final class Replication {
         @Override
         public long roundTripNanos() {
             return raft.roundTripNanos();
+        }
+    }
+
+    private void leaderFound(int leader) {
+        if (leader != membership.id()) {
+            time.leaderFound();
         }
     }
 

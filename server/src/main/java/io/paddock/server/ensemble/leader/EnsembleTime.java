@@ -93,9 +93,14 @@ public final class EnsembleTime implements EntryClock {
         });
     }
 
+    /** This server begins to follow another one, possibly the same as before a time without a leader. Does not block. */
+    public void leaderFound() {
+        steady.unconfirm();
+    }
+
     /** This server becomes the leader. {@code lastMs} is the latest time in the log. May wait for the clocks of the others. */
     public void lead(long term, long lastMs) {
-        if (lacksCount() || isJump(clocks.nowMs(), currentCount()) || lastMs - clocks.nowMs() > tickMs) {
+        if (needsCount() || isJump(clocks.nowMs(), currentCount()) || lastMs - clocks.nowMs() > tickMs) {
             clocks.outdate();
         }
         // Without the count of another server, a clock that is ahead would pass for downtime.
@@ -106,6 +111,8 @@ public final class EnsembleTime implements EntryClock {
         boolean haveMostAnswered = 2 * answered.size() >= host.others().size();
         steady.lead(term, haveMostAnswered && (followed < 0 || answered.contains(followed)));
         ledSinceMs = monotonicMs();
+        // The first reading fixes the downtime, so a jump before the first write must come after it.
+        var _ = next();
     }
 
     private SteadyTime currentCount() {
@@ -118,6 +125,10 @@ public final class EnsembleTime implements EntryClock {
 
     private boolean lacksCount() {
         return history().isKnown() && !currentCount().isKnown();
+    }
+
+    private boolean needsCount() {
+        return lacksCount() || (history().isKnown() && steady.isUnconfirmed());
     }
 
     private boolean isJump(long timeMs, SteadyTime count) {
@@ -178,7 +189,7 @@ public final class EnsembleTime implements EntryClock {
 
     /** Reads the clocks of the others if one is unknown, and gets a jump into the log though nobody writes. The timer's thread. */
     public void check() {
-        if (lacksCount()) {
+        if (needsCount()) {
             clocks.outdate();
         }
         host.leader().stream().filter(host.others()::contains).forEach(leader -> followed = leader);

@@ -18,6 +18,10 @@ import java.util.function.LongSupplier;
  * <p>The monotonic clock of a suspended machine stands, which looks like a jump forwards. Other servers may then be ahead of
  * the leader's count, and would end TTLs early. So such a jump begins a new run too, and the count of an earlier run
  * is only an upper limit. So does a jump backwards that may hide a suspension.
+ *
+ * <p>Both clocks of a paused virtual machine stand, so a leader may not notice that its count has missed some time. It has
+ * stayed the leader only if a quorum has stood with it, and the other servers have been without a leader meanwhile. So a server
+ * that finds a leader takes the lowest count of its run, until that leader has told it its own.
  */
 final class SteadyClock {
     /** The upper bits of a run are its term, so that no two leaders choose the same number. */
@@ -43,6 +47,9 @@ final class SteadyClock {
 
     @GuardedBy("this")
     private boolean hasHeardMost;
+
+    @GuardedBy("this")
+    private boolean isUnconfirmed;
 
     /** Whether this leader has compared its count with the log. */
     @GuardedBy("this")
@@ -72,6 +79,16 @@ final class SteadyClock {
         return run == 0 ? SteadyTime.NONE : new SteadyTime(run, readMs + offsetMs);
     }
 
+    /** Notes that this count may be ahead of the leader's. */
+    synchronized void unconfirm() {
+        isUnconfirmed = true;
+    }
+
+    /** Returns whether no leader has reported its count since {@link #unconfirm}. */
+    synchronized boolean isUnconfirmed() {
+        return isUnconfirmed;
+    }
+
     /**
      * Takes the count that another server has just reported. That of the leader replaces even a later run, which a
      * deposed leader can have begun.
@@ -90,7 +107,10 @@ final class SteadyClock {
             offsetMs = reported.ms() - answeredMs;
         } else if (reported.run() == run && isFromLeader) {
             offsetMs = Math.clamp(offsetMs, reported.ms() - answeredMs, reported.ms() - askedMs);
+        } else if (reported.run() == run && isUnconfirmed) {
+            offsetMs = Math.min(offsetMs, reported.ms() - askedMs);
         }
+        isUnconfirmed &= !(isFromLeader && reported.run() == run);
     }
 
     /**
@@ -101,6 +121,7 @@ final class SteadyClock {
     synchronized void lead(long newTerm, boolean haveMostAnswered) {
         term = newTerm;
         hasHeardMost = haveMostAnswered;
+        isUnconfirmed = false;
         isContinued = false;
     }
 

@@ -7,14 +7,17 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.store.Position;
 import java.util.OptionalInt;
+import java.util.function.IntConsumer;
 
 /**
  * Passes on what Raft reports about this server.
  *
  * @param onLeading runs before a new leader serves
+ * @param onLeader gets each leader that this server finds, and must not block
  */
 public record ReplicaEvents(
         LeadingListener onLeading,
+        IntConsumer onLeader,
         PeerChannel peers,
         WritePath writePath,
         ConnectedClients connections,
@@ -32,6 +35,7 @@ public record ReplicaEvents(
 
     @Override
     public void leaderIs(OptionalInt leader, long term) {
+        leader.ifPresent(onLeader);
         elections.leaderIs(leader, term);
         peers.follow(leader);
     }

@@ -405,6 +405,47 @@ final class ClockJumpsTest {
         assertThat(ensemble.sweep()).containsExactly("/ttl");
     }
 
+    /** Both clocks of a paused virtual machine stand, so it notices nothing until its wall clock is corrected. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 3 * SECOND_MS})
+    void aServerThatHasRunWhileTheOthersStoodEndsNoTtlEarly(long followedMs) {
+        start(3, 9);
+        List<Server> paused = ensemble.servers.subList(0, 2);
+        paused.forEach(server -> server.isUp = false);
+        long pausedMs = ensemble.nowMs;
+        ensemble.pass(10 * MINUTE_MS);
+        for (Server server : paused) {
+            server.suspend(ensemble.nowMs - pausedMs);
+            server.errorMs = pausedMs - ensemble.nowMs;
+            server.isUp = true;
+        }
+        ensemble.servers.getLast().time.leaderFound();
+        writeTtl("/ttl", 5 * MINUTE_MS);
+        ensemble.pass(followedMs);
+
+        ensemble.leader().isUp = false;
+        ensemble.elect(ensemble.servers.getLast());
+
+        assertThat(ensemble.sweep()).isEmpty();
+        ensemble.pass(6 * MINUTE_MS);
+        assertThat(ensemble.sweep()).containsExactly("/ttl");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 8", "1, 9", "3, 8", "3, 9"})
+    void aJumpBeforeTheFirstWriteAfterAStopOfAllServersIsNoDowntime(int size, int format) {
+        start(size, format);
+        writeTtl("/ttl", 10 * MINUTE_MS);
+        ensemble.depose();
+        ensemble.servers.forEach(Server::start);
+        ensemble.elect(ensemble.servers.getFirst());
+
+        setAll(HOUR_MS);
+        ensemble.pass(SETTLE_MS);
+
+        assertThat(ensemble.sweep()).isEmpty();
+    }
+
     @Test
     void aStepTooSmallForTheStateEndsNoTtlEarly() {
         start(1, 9);

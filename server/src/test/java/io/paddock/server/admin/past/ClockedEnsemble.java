@@ -215,6 +215,7 @@ final class ClockedEnsemble implements AutoCloseable {
         depose();
         server.time.lead(++term, machine.position().timeMs());
         leader = OptionalInt.of(server.id);
+        servers.stream().filter(other -> other.isUp && other != server).forEach(other -> other.time.leaderFound());
     }
 
     /** Lets at least this much time pass, while the servers do their periodic work. */
