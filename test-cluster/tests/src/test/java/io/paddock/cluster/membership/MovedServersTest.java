@@ -18,6 +18,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -143,6 +146,39 @@ final class MovedServersTest {
 
                 awaitPublished(ensemble, ensemble.line(SERVERS, "participant"));
             }
+            assertThatTheOthersOutliveTheLeader(ensemble);
+        }
+    }
+
+    /** The file and the log of the moving server know neither change. */
+    @Test
+    void aServerMovesWhileAnotherOneIsAddedAndWhileItIsRemoved() throws Exception {
+        EnsembleSettings settings = Administrator.admittedTo(
+                EnsembleSettings.of(ServerKind.PADDOCK, SERVERS).embedded());
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings);
+                Administrator admin = Administrator.connect(ensemble.server(1).connectString());
+                ExecutorService operator = Executors.newSingleThreadExecutor()) {
+            ServerProcess moving = ensemble.server(SERVERS);
+            ServerProcess further = ensemble.prepareFurther(false);
+            further.start();
+            for (boolean adds : List.of(true, false)) {
+                moving.stop();
+                String address = freeAddress() + ":participant;" + moving.connectString();
+                setLine(moving, SERVERS, address);
+
+                Future<String> change = operator.submit(() ->
+                        adds ? admin.add(ensemble.line(further.id(), "participant")) : admin.remove(further.id()));
+                moving.start();
+
+                assertThat(change).succeedsWithin(TIMEOUT);
+                moving.awaitServing(Deadline.in(TIMEOUT));
+                Deadline.in(TIMEOUT)
+                        .await(
+                                "the new address is published",
+                                () -> admin.servers().contains("server." + SERVERS + "=" + address));
+                assertThat(admin.servers()).hasSize(adds ? SERVERS + 1 : SERVERS);
+            }
+            further.stop();
             assertThatTheOthersOutliveTheLeader(ensemble);
         }
     }
