@@ -146,6 +146,8 @@ public final class FormerLeaders {
     /** Returns what the leader must learn from this server, until {@link #handedOver}. */
     synchronized List<Silence> handover(long nowMs) {
         return watched.entrySet().stream()
+                // The successor watches this server anyway, and would take its name for the end of its process.
+                .filter(server -> server.getKey() != self)
                 .map(server -> Silence.ofServer(server.getKey(), nowMs - server.getValue()))
                 .toList();
     }

@@ -176,6 +176,22 @@ final class FormerLeadersTest {
         assertThat(second.restartMs(LATE_MS)).isEqualTo(112_000);
     }
 
+    /** A server that names itself says that its process has ended. */
+    @Test
+    void aLeaderThatWasToldOfItsOwnHiccupRestartsNothingAtItsNextOne() {
+        electThird(104_000);
+        report(third, 3, 106_000, 107_000);
+        third.reported(2, List.of(Silence.ofServer(3, 3_000)), 107_000);
+        FormerLeaders fourth = new FormerLeaders(4, RULE, RULE::tickMs);
+        fourth.follows(3, 3, 110_000, NO_TERM, 111_000);
+        fourth.startLeading(110_000, NO_TERM, 112_000);
+        report(fourth, 2, 112_000, 113_000);
+
+        fourth.reported(3, third.handover(113_000), 113_000);
+
+        assertThat(fourth.restartMs(113_000)).isEqualTo(NO_RESTART);
+    }
+
     @Test
     void aLeaderWhoseSuccessorHasEndedIsAwaitedFromThatEnd() {
         followSecondUntil(104_000);
