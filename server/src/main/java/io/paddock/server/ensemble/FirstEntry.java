@@ -36,9 +36,10 @@ record FirstEntry(RaftNode raft, PeerChannel peers, EntryClock clock) {
      * Submits the entry if there is anything to do. The role thread, after all earlier entries are applied.
      *
      * @param state the state of this server
+     * @param further other batches that must come before any write
      */
-    void submit(int self, CoordinationMachine state) {
-        List<byte[]> batches = new ArrayList<>();
+    void submit(int self, CoordinationMachine state, List<byte[]> further) {
+        List<byte[]> batches = new ArrayList<>(further);
         int wanted = FormatAgreement.isNew(state) && othersKnowFormat(self)
                 ? EnsembleFormat.CURRENT
                 : EnsembleFormat.OLDEST_WRITTEN;

@@ -53,6 +53,7 @@ import io.paddock.server.storage.past.PastKeeper;
 import io.paddock.session.Session;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -282,7 +283,7 @@ public final class Replication {
     private ReplicaEvents events(ConnectedClients connections, RequestSettings settings) {
         return new ReplicaEvents(
                 this::startLeading,
-                this::leaderFound,
+                time::leaderFound,
                 membership.peers(),
                 writePath,
                 connections,
@@ -379,17 +380,11 @@ public final class Replication {
         }
     }
 
-    private void leaderFound(int leader) {
-        if (leader != membership.id()) {
-            time.leaderFound();
-        }
-    }
-
     private void startLeading(long term, long lastMs) {
         // Clients may write before the next tick, so this is the moment to find out.
         leadsNewEnsemble = FormatAgreement.isNew(published.machine());
-        time.lead(term, lastMs);
-        new FirstEntry(raft, membership.peers(), time).submit(membership.id(), published.machine());
+        List<byte[]> ofClock = time.lead(term, lastMs);
+        new FirstEntry(raft, membership.peers(), time).submit(membership.id(), published.machine(), ofClock);
         sessions.startLeading(leases.startLeading(term));
         unused.startLeading(term);
     }

@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -35,6 +36,7 @@ public final class EnsembleTime implements EntryClock {
     /** Has no effect in that format, and serves to get an entry written. */
     private static final ControlRecord MARK = new ControlRecord.RequestFormat(FormatFeature.CLOCK_JUMPS.since());
 
+    private final int self;
     private final int tickMs;
     private final TimeHost host;
     private final ServerClocks clocks;
@@ -60,6 +62,7 @@ public final class EnsembleTime implements EntryClock {
      * @param tickMs {@code tickTime}: clocks that differ by less are the same
      */
     public EnsembleTime(int self, int tickMs, TimeHost host) {
+        this.self = self;
         this.tickMs = tickMs;
         this.host = host;
         this.clocks = new ServerClocks(self, host::clockMs, host::nanos, tickMs, this::read);
@@ -93,13 +96,26 @@ public final class EnsembleTime implements EntryClock {
         });
     }
 
-    /** This server begins to follow another one, possibly the same as before a time without a leader. Does not block. */
-    public void leaderFound() {
-        steady.unconfirm();
+    /** This server has found a leader, possibly the same as before a time without one. Does not block. */
+    public void leaderFound(int leader) {
+        if (leader != self) {
+            followed = leader;
+            steady.unconfirm();
+            if (needsCount()) {
+                clocks.outdate();
+            }
+            // A server that has just started must know the others' clocks by the time it serves.
+            Future<?> _ = clocks.readUnlessCurrent(host.others());
+        }
     }
 
-    /** This server becomes the leader. {@code lastMs} is the latest time in the log. May wait for the clocks of the others. */
-    public void lead(long term, long lastMs) {
+    /**
+     * This server becomes the leader. May wait for the clocks of the others.
+     *
+     * @param lastMs the latest time in the log
+     * @return the batches for its first entry. A server that has just started sees a jump only in the log
+     */
+    public List<byte[]> lead(long term, long lastMs) {
         if (needsCount() || isJump(clocks.nowMs(), currentCount()) || lastMs - clocks.nowMs() > tickMs) {
             clocks.outdate();
         }
@@ -111,8 +127,8 @@ public final class EnsembleTime implements EntryClock {
         boolean haveMostAnswered = 2 * answered.size() >= host.others().size();
         steady.lead(term, haveMostAnswered && (followed < 0 || answered.contains(followed)));
         ledSinceMs = monotonicMs();
-        // The first reading fixes the downtime, so a jump before the first write must come after it.
-        var _ = next();
+        // This reading also fixes the downtime, so that no jump before the first write passes for it.
+        return needsEntry(next()) ? List.of(ControlCodec.encode(MARK)) : List.of();
     }
 
     private SteadyTime currentCount() {
@@ -192,7 +208,6 @@ public final class EnsembleTime implements EntryClock {
         if (needsCount()) {
             clocks.outdate();
         }
-        host.leader().stream().filter(host.others()::contains).forEach(leader -> followed = leader);
         clocks.look(host.others(), host.leader());
         if (host.leads() && needsEntry(next())) {
             host.propose(ControlCodec.encode(MARK));
@@ -252,11 +267,12 @@ public final class EnsembleTime implements EntryClock {
         boolean isStale = history().isKnown()
                 ? !count.isKnown() && steady.now().isKnown()
                 : clocks.isOutdated() || clocks.mayDisagree();
+        boolean isUnchecked = !count.isKnown() && !clocks.knowsAnyOf(host.others());
         return new Present(
                 clockMs,
                 count,
                 suspensions.look(),
-                differs || isStale || witness.unrecorded().isPresent());
+                differs || isStale || isUnchecked || witness.unrecorded().isPresent());
     }
 
     /** See {@link ServerClocks#aheadMs}. */

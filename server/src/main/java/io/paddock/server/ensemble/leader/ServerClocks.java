@@ -132,6 +132,11 @@ public final class ServerClocks {
         return nanos.getAsLong() - startNanos < PAUSE_NANOS + SHORT_PAUSE_NANOS && !areInSync();
     }
 
+    /** Returns whether the clock of one of the other members has been read, or there is none. */
+    boolean knowsAnyOf(Set<Integer> others) {
+        return others.isEmpty() || others.stream().anyMatch(offsets::containsKey);
+    }
+
     /** Returns whether all known clocks show this server's time. */
     boolean areInSync() {
         long own = clockMs.getAsLong();

@@ -46,6 +46,7 @@ final class ClockJumpsTest {
     private int answers;
     private int refusals;
     private int starts;
+    private boolean isHurried;
 
     @TempDir
     private Path directory;
@@ -74,6 +75,13 @@ final class ClockJumpsTest {
 
         assertThat(refusals).isPositive();
         assertThat(answers).isPositive();
+    }
+
+    @Test
+    void noTtlEndsEarlyAndThePastIsRightOrRejectedRightAfterAnElection() {
+        isHurried = true;
+
+        noTtlEndsEarlyAndThePastIsRightOrRejected(9);
     }
 
     @ParameterizedTest
@@ -202,7 +210,7 @@ final class ClockJumpsTest {
             old.start();
         }
         ensemble.elect(anyServer());
-        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+        awaitWitnesses();
     }
 
     private void restart(Server server) {
@@ -222,7 +230,7 @@ final class ClockJumpsTest {
         ensemble.nowMs += random.nextLong(10 * MINUTE_MS);
         ensemble.servers.forEach(Server::start);
         ensemble.elect(anyServer());
-        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+        awaitWitnesses();
     }
 
     /** A majority is suspended, so that nothing is written meanwhile. */
@@ -235,7 +243,12 @@ final class ClockJumpsTest {
         ensemble.elect(anyServer());
         sweep();
         ask();
-        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+        awaitWitnesses();
+    }
+
+    /** Before format 9, the servers need their periodic checks to report a jump. */
+    private void awaitWitnesses() {
+        ensemble.pass(isHurried ? 0 : 2 * ClockedEnsemble.TICK_MS);
     }
 
     private void sweep() {
@@ -419,7 +432,7 @@ final class ClockJumpsTest {
             server.errorMs = pausedMs - ensemble.nowMs;
             server.isUp = true;
         }
-        ensemble.servers.getLast().time.leaderFound();
+        ensemble.servers.getLast().time.leaderFound(ensemble.leader().id);
         writeTtl("/ttl", 5 * MINUTE_MS);
         ensemble.pass(followedMs);
 
@@ -444,6 +457,52 @@ final class ClockJumpsTest {
         ensemble.pass(SETTLE_MS);
 
         assertThat(ensemble.sweep()).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatFailsBeforeAnyoneHasItsCountLetsNoJumpPassForDowntime() {
+        start(3, 9);
+        ensemble.depose();
+        ensemble.servers.forEach(Server::start);
+        ensemble.elect(ensemble.servers.getFirst());
+        writeTtl("/ttl", 10 * MINUTE_MS);
+
+        ensemble.leader().isUp = false;
+        setAll(HOUR_MS);
+        ensemble.elect(ensemble.servers.getLast());
+
+        assertThat(ensemble.sweep()).isEmpty();
+    }
+
+    @Test
+    void aServerThatHasJustStartedKnowsOfAJumpBeforeTheElection() {
+        start(3, 9);
+        long trueMs = writeEverySecond("/busy") - 30 * SECOND_MS;
+        Server restarted = ensemble.leader();
+        ensemble.depose();
+        setAll(HOUR_MS);
+        restarted.start();
+
+        ensemble.elect(ensemble.servers.getLast());
+
+        assertThatThrownBy(() -> ensemble.resolve(restarted, PastQuery.Kind.ZNODE, trueMs))
+                .hasMessageContaining("a server's clock was wrong");
+    }
+
+    @Test
+    void aServerThatStartsWithAWrongClockResolvesNoAgeBeforeItHasReadAnother() {
+        start(3, 9);
+        long trueMs = writeEverySecond("/busy") - 30 * SECOND_MS;
+        Server rebooted = ensemble.servers.getLast();
+        ensemble.delayMs = () -> 100;
+
+        rebooted.errorMs = 20 * SECOND_MS;
+        rebooted.start();
+
+        assertThatThrownBy(() -> ensemble.resolve(rebooted, PastQuery.Kind.ZNODE, trueMs))
+                .hasMessageContaining("a server's clock was wrong");
+        ensemble.advance(200);
+        assertThat(ensemble.resolve(rebooted, PastQuery.Kind.ZNODE, trueMs)).isEqualTo(ensemble.zxidAt(trueMs));
     }
 
     @Test

@@ -90,6 +90,7 @@ final class ClockedEnsemble implements AutoCloseable {
             bootMs = nowMs - id * 1_000L;
             time = new EnsembleTime(id, TICK_MS, this);
             isUp = true;
+            leader.ifPresent(time::leaderFound);
         }
 
         /** The monotonic clock misses this much. */
@@ -187,7 +188,8 @@ final class ClockedEnsemble implements AutoCloseable {
         }
     }
 
-    private void advance(long ms) {
+    /** Lets only messages arrive. */
+    void advance(long ms) {
         long endMs = nowMs + ms;
         while (!messages.isEmpty() && messages.element().dueMs() <= endMs) {
             nowMs = Math.max(nowMs, messages.element().dueMs());
@@ -213,9 +215,10 @@ final class ClockedEnsemble implements AutoCloseable {
 
     void elect(Server server) {
         depose();
-        server.time.lead(++term, machine.position().timeMs());
+        List<byte[]> first = server.time.lead(++term, machine.position().timeMs());
         leader = OptionalInt.of(server.id);
-        servers.stream().filter(other -> other.isUp && other != server).forEach(other -> other.time.leaderFound());
+        servers.stream().filter(other -> other.isUp).forEach(other -> other.time.leaderFound(server.id));
+        first.forEach(this::append);
     }
 
     /** Lets at least this much time pass, while the servers do their periodic work. */
