@@ -98,6 +98,8 @@ public final class EnsembleTime implements EntryClock {
 
     /** This server has found a leader, possibly the same as before a time without one. Does not block. */
     public void leaderFound(int leader) {
+        // An election may follow a suspension, which a correction of the clock would hide from the next check.
+        var _ = suspensions.look();
         if (leader != self) {
             followed = leader;
             steady.unconfirm();

@@ -81,6 +81,7 @@ final class ClockJumpsTest {
     void noTtlEndsEarlyAndThePastIsRightOrRejectedRightAfterAnElection() {
         isHurried = true;
 
+        draw(9, 8240);
         noTtlEndsEarlyAndThePastIsRightOrRejected(9);
     }
 
