@@ -46,6 +46,7 @@ final class ClockJumpsTest {
     private int answers;
     private int refusals;
     private int starts;
+    private boolean isHurried;
 
     @TempDir
     private Path directory;
@@ -74,6 +75,14 @@ final class ClockJumpsTest {
 
         assertThat(refusals).isPositive();
         assertThat(answers).isPositive();
+    }
+
+    @Test
+    void noTtlEndsEarlyAndThePastIsRightOrRejectedRightAfterAnElection() {
+        isHurried = true;
+
+        draw(9, 8240);
+        noTtlEndsEarlyAndThePastIsRightOrRejected(9);
     }
 
     @ParameterizedTest
@@ -202,7 +211,7 @@ final class ClockJumpsTest {
             old.start();
         }
         ensemble.elect(anyServer());
-        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+        awaitWitnesses();
     }
 
     private void restart(Server server) {
@@ -222,7 +231,7 @@ final class ClockJumpsTest {
         ensemble.nowMs += random.nextLong(10 * MINUTE_MS);
         ensemble.servers.forEach(Server::start);
         ensemble.elect(anyServer());
-        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+        awaitWitnesses();
     }
 
     /** A majority is suspended, so that nothing is written meanwhile. */
@@ -235,7 +244,12 @@ final class ClockJumpsTest {
         ensemble.elect(anyServer());
         sweep();
         ask();
-        ensemble.pass(2 * ClockedEnsemble.TICK_MS);
+        awaitWitnesses();
+    }
+
+    /** Before format 9, the servers need their periodic checks to report a jump. */
+    private void awaitWitnesses() {
+        ensemble.pass(isHurried ? 0 : 2 * ClockedEnsemble.TICK_MS);
     }
 
     private void sweep() {
@@ -255,18 +269,24 @@ final class ClockJumpsTest {
             trueMs = Math.min(ensemble.nowMs, trueMs);
             long earliest = ensemble.zxidAt(trueMs - TOLERANCE_MS);
             long latest = ensemble.zxidAt(trueMs + TOLERANCE_MS);
-            assertThat(ensemble.resolve(server, PastQuery.Kind.LOG, trueMs))
-                    .as("changes since %d at server %d in %s", trueMs, server.id, story)
-                    .isLessThanOrEqualTo(latest);
-            try {
-                assertThat(ensemble.resolve(server, PastQuery.Kind.ZNODE, trueMs))
-                        .as("state at %d at server %d in %s", trueMs, server.id, story)
-                        .isBetween(earliest, latest);
-                answers++;
-            } catch (QueryRejectedException _) {
-                refusals++;
+            for (PastQuery.Kind kind : List.of(PastQuery.Kind.LOG, PastQuery.Kind.ZNODE)) {
+                try {
+                    assertThat(ensemble.resolve(server, kind, trueMs))
+                            .as("%s at %d at server %d in %s", kind, trueMs, server.id, story)
+                            .isBetween(earliest, latest);
+                    answers++;
+                } catch (QueryRejectedException rejected) {
+                    assertThat(firstZxidIn(rejected.getMessage()))
+                            .as("range for %s at %d at server %d in %s", kind, trueMs, server.id, story)
+                            .isLessThanOrEqualTo(latest);
+                    refusals++;
+                }
             }
         }
+    }
+
+    private static long firstZxidIn(String rejection) {
+        return Long.decode(rejection.replaceFirst(".* a zxid from (\\S+) to .*", "$1"));
     }
 
     @ParameterizedTest
@@ -397,6 +417,93 @@ final class ClockJumpsTest {
         assertThat(ensemble.sweep()).isEmpty();
         ensemble.pass(11 * MINUTE_MS);
         assertThat(ensemble.sweep()).containsExactly("/ttl");
+    }
+
+    /** Both clocks of a paused virtual machine stand, so it notices nothing until its wall clock is corrected. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 3 * SECOND_MS})
+    void aServerThatHasRunWhileTheOthersStoodEndsNoTtlEarly(long followedMs) {
+        start(3, 9);
+        List<Server> paused = ensemble.servers.subList(0, 2);
+        paused.forEach(server -> server.isUp = false);
+        long pausedMs = ensemble.nowMs;
+        ensemble.pass(10 * MINUTE_MS);
+        for (Server server : paused) {
+            server.suspend(ensemble.nowMs - pausedMs);
+            server.errorMs = pausedMs - ensemble.nowMs;
+            server.isUp = true;
+        }
+        ensemble.servers.getLast().time.leaderFound(ensemble.leader().id);
+        writeTtl("/ttl", 5 * MINUTE_MS);
+        ensemble.pass(followedMs);
+
+        ensemble.leader().isUp = false;
+        ensemble.elect(ensemble.servers.getLast());
+
+        assertThat(ensemble.sweep()).isEmpty();
+        ensemble.pass(6 * MINUTE_MS);
+        assertThat(ensemble.sweep()).containsExactly("/ttl");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 8", "1, 9", "3, 8", "3, 9"})
+    void aJumpBeforeTheFirstWriteAfterAStopOfAllServersIsNoDowntime(int size, int format) {
+        start(size, format);
+        writeTtl("/ttl", 10 * MINUTE_MS);
+        ensemble.depose();
+        ensemble.servers.forEach(Server::start);
+        ensemble.elect(ensemble.servers.getFirst());
+
+        setAll(HOUR_MS);
+        ensemble.pass(SETTLE_MS);
+
+        assertThat(ensemble.sweep()).isEmpty();
+    }
+
+    @Test
+    void aLeaderThatFailsBeforeAnyoneHasItsCountLetsNoJumpPassForDowntime() {
+        start(3, 9);
+        ensemble.depose();
+        ensemble.servers.forEach(Server::start);
+        ensemble.elect(ensemble.servers.getFirst());
+        writeTtl("/ttl", 10 * MINUTE_MS);
+
+        ensemble.leader().isUp = false;
+        setAll(HOUR_MS);
+        ensemble.elect(ensemble.servers.getLast());
+
+        assertThat(ensemble.sweep()).isEmpty();
+    }
+
+    @Test
+    void aServerThatHasJustStartedKnowsOfAJumpBeforeTheElection() {
+        start(3, 9);
+        long trueMs = writeEverySecond("/busy") - 30 * SECOND_MS;
+        Server restarted = ensemble.leader();
+        ensemble.depose();
+        setAll(HOUR_MS);
+        restarted.start();
+
+        ensemble.elect(ensemble.servers.getLast());
+
+        assertThatThrownBy(() -> ensemble.resolve(restarted, PastQuery.Kind.ZNODE, trueMs))
+                .hasMessageContaining("a server's clock was wrong");
+    }
+
+    @Test
+    void aServerThatStartsWithAWrongClockResolvesNoAgeBeforeItHasReadAnother() {
+        start(3, 9);
+        long trueMs = writeEverySecond("/busy") - 30 * SECOND_MS;
+        Server rebooted = ensemble.servers.getLast();
+        ensemble.delayMs = () -> 100;
+
+        rebooted.errorMs = 20 * SECOND_MS;
+        rebooted.start();
+
+        assertThatThrownBy(() -> ensemble.resolve(rebooted, PastQuery.Kind.ZNODE, trueMs))
+                .hasMessageContaining("a server's clock was wrong");
+        ensemble.advance(200);
+        assertThat(ensemble.resolve(rebooted, PastQuery.Kind.ZNODE, trueMs)).isEqualTo(ensemble.zxidAt(trueMs));
     }
 
     @Test
