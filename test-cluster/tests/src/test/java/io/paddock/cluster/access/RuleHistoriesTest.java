@@ -259,7 +259,7 @@ final class RuleHistoriesTest {
                         "a full ensemble",
                         () -> new EmbeddedShell(ensemble.connectString(), "super:password")
                                 .run(status -> true, "get", "/zookeeper/paddock/health")
-                                .contains("tolerated=1"));
+                                .contains("spareServers=1"));
     }
 
     private void moveLeader() throws Exception {
