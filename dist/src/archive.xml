@@ -29,7 +29,9 @@
       <includes>
         <include>bin/*-server.sh</include>
         <include>bin/*-ensemble.sh</include>
+        <include>bin/cert.sh</include>
         <include>bin/compare</include>
+        <include>bin/init.sh</include>
         <include>bin/import-zookeeper.sh</include>
         <include>bin/migrate.sh</include>
         <include>bin/log.sh</include>

@@ -4,7 +4,9 @@ import io.paddock.provision.file.InputFiles;
 import io.paddock.provision.file.SecretSource;
 import io.paddock.provision.tree.EnsembleIdentity;
 import io.paddock.shell.outcome.ShellFailure;
+import io.paddock.shell.session.Profile;
 import io.paddock.shell.session.ShellSession;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,8 +27,8 @@ import java.util.regex.Pattern;
  * values, in case somebody has put a password there.
  */
 final class ProfileFile {
-    private static final List<String> KEYS =
-            List.of("servers", "chroot", "auth", "tls", "client-configuration", "read-only", "cluster-id");
+    private static final List<String> KEYS = List.of(
+            "servers", "chroot", "auth", "tls", "certificate", "ca", "client-configuration", "read-only", "cluster-id");
     private static final String BLANK = "[\\s\\p{Z}\\u200b\\u2060\\x1a]";
     private static final Pattern EDGES = Pattern.compile("^" + BLANK + "+|" + BLANK + "+$");
     private static final Pattern COMMENT = Pattern.compile("(?:^|" + BLANK + ")[#;].*");
@@ -45,17 +47,46 @@ final class ProfileFile {
 
     /** Reads PADDOCK_PROFILES, or paddock/profiles in the user's configuration directory. */
     ProfileFile(Map<String, String> environment) {
+        this(environment, usualFile(environment));
+    }
+
+    private ProfileFile(Map<String, String> environment, Path file) {
         this.environment = environment;
-        this.file = variable("PADDOCK_PROFILES")
-                .orElseGet(() -> variable("XDG_CONFIG_HOME")
-                        .filter(Path::isAbsolute)
-                        .orElseGet(() -> home().resolve(".config"))
-                        .resolve("paddock/profiles"));
+        this.file = file;
         List<String> lines = InputFiles.readLeniently(file).lines().toList();
         String section = "";
         for (int at = 0; at < lines.size(); at++) {
             section = parse(trimmed(lines.get(at)), section, file + ":" + (at + 1));
         }
+    }
+
+    private static Path usualFile(Map<String, String> environment) {
+        return variable(environment, "PADDOCK_PROFILES")
+                .orElseGet(() -> variable(environment, "XDG_CONFIG_HOME")
+                        .filter(Path::isAbsolute)
+                        .orElseGet(() -> home(environment).resolve(".config"))
+                        .resolve("paddock/profiles"));
+    }
+
+    /** Returns the profile that the user has chosen: one of the user's file, or the only one in a file of its own. */
+    static Section select(Map<String, String> environment, String name) {
+        return Profile.isFile(name)
+                ? new ProfileFile(environment, Path.of(name)).only()
+                : new ProfileFile(environment).find(name);
+    }
+
+    /** Returns the profile that {@code paddock init} has put next to the zoo.cfg of this machine's server. */
+    static Optional<Section> ofLocalServer(Map<String, String> environment) {
+        Path file = variable(environment, "ZOOCFGDIR").orElse(Path.of("/etc/paddock")).resolve("local.profile");
+        return Files.isRegularFile(file) ? Optional.of(new ProfileFile(environment, file).only()) : Optional.empty();
+    }
+
+    private Section only() {
+        if (sections.size() != 1) {
+            throw ShellFailure.usage(file + " must have one profile, but has " + sections.size()
+                    + "; to choose one of several, set PADDOCK_PROFILES to the file, and give its name");
+        }
+        return find(names().iterator().next());
     }
 
     Set<String> names() {
@@ -108,14 +139,14 @@ final class ProfileFile {
         return EDGES.matcher(text).replaceAll("");
     }
 
-    private Optional<Path> variable(String name) {
+    private static Optional<Path> variable(Map<String, String> environment, String name) {
         return Optional.ofNullable(environment.get(name))
                 .filter(value -> !value.isEmpty())
                 .map(Path::of);
     }
 
-    private Path home() {
-        return variable("HOME").orElseGet(() -> Path.of(System.getProperty("user.home")));
+    private static Path home(Map<String, String> environment) {
+        return variable(environment, "HOME").orElseGet(() -> Path.of(System.getProperty("user.home")));
     }
 
     /** The settings of one profile. */
@@ -178,7 +209,18 @@ final class ProfileFile {
         }
 
         Optional<Boolean> tls() {
-            return flag("tls");
+            return flag("tls").or(() -> stores().isEmpty() ? Optional.empty() : Optional.of(true));
+        }
+
+        /** Returns the settings of the ZooKeeper client for the keys {@code certificate} and {@code ca}. */
+        Map<String, String> stores() {
+            Map<String, String> properties = new HashMap<>();
+            Map.of("certificate", "zookeeper.ssl.keyStore.", "ca", "zookeeper.ssl.trustStore.")
+                    .forEach((key, prefix) -> line(key).ifPresent(line -> {
+                        properties.put(prefix + "location", path(line, line.value()).toString());
+                        properties.put(prefix + "type", "PEM");
+                    }));
+            return properties;
         }
 
         Optional<Path> clientConfiguration() {
@@ -209,7 +251,7 @@ final class ProfileFile {
         private Path path(Line line, String text) {
             try {
                 return text.startsWith("~/")
-                        ? home().resolve(text.substring(2))
+                        ? home(environment).resolve(text.substring(2))
                         : file.toAbsolutePath().resolveSibling(text);
             } catch (InvalidPathException e) {
                 throw ShellFailure.usage(line.where() + ": this is not a valid file name");

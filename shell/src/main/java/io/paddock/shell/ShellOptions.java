@@ -50,7 +50,7 @@ final class ShellOptions {
                     "-server",
                     "--server"),
             CommandOption.value(
-                    "PROFILE", "a section of ~/.config/paddock/profiles (default: PADDOCK_PROFILE)", "--profile"),
+                    "PROFILE", "a section of ~/.config/paddock/profiles, or FILE.profile (default: PADDOCK_PROFILE)", "--profile"),
             CommandOption.value("COMMANDS", "run these commands, separated by ;", "-c", "--command"),
             CommandOption.value("FILE", "run the commands in this file; - for standard input", "-f", "--file"),
             CommandOption.value("FORMAT", "json or text (default)", "-o", "--output"),
@@ -166,15 +166,38 @@ final class ShellOptions {
         Optional<String> given = givenServers();
         Profile profile = profileName().map(name -> profile(name, given)).orElse(Profile.NONE);
         requireOneTarget(given, profile);
+        Optional<ProfileFile.Section> local = localProfile(profile);
         ConnectSettings settings = new ConnectSettings(
-                        servers(given, profile),
+                        servers(given.or(() -> local.map(ProfileFile.Section::servers)), profile),
                         sessionTimeoutMs,
                         connectTimeoutMs,
                         parsed.has("-r"),
-                        clientProperties(value("--client-configuration").map(Path::of)),
+                        local.map(section -> localProperties(section, given))
+                                .orElseGet(() -> clientProperties(value("--client-configuration").map(Path::of))),
                         value("--auth").map(this::typedCredentials).orElseGet(() -> inheritedCredentials(profile)))
                 .under(profile);
         return parsed.has("--operator") ? LocalOperator.of(settings) : settings;
+    }
+
+    /** Under TLS, {@code --operator} needs an address and a certificate before the server can name its secret. */
+    private Optional<ProfileFile.Section> localProfile(Profile selected) {
+        boolean hasOwnSettings = !selected.equals(Profile.NONE) || parsed.has("--client-configuration");
+        return parsed.has("--operator") && !hasOwnSettings ? ProfileFile.ofLocalServer(environment) : Optional.empty();
+    }
+
+    /** The user may have named a port without TLS. */
+    private static Map<String, String> localProperties(ProfileFile.Section section, Optional<String> givenServers) {
+        Map<String, String> properties = propertiesOf(section);
+        section.tls()
+                .filter(any -> givenServers.isEmpty())
+                .ifPresent(isTls -> properties.put(ZKClientConfig.SECURE_CLIENT, isTls.toString()));
+        return properties;
+    }
+
+    private static Map<String, String> propertiesOf(ProfileFile.Section section) {
+        Map<String, String> properties = clientProperties(section.clientConfiguration());
+        properties.putAll(section.stores());
+        return properties;
     }
 
     /** Either variable may be inherited, so neither can take precedence. */
@@ -194,6 +217,10 @@ final class ShellOptions {
      * @param claim the beginning of a sentence on the file and its profile
      */
     ShellOptions withProfile(String name, String claim) {
+        if (Profile.isFile(name)) {
+            // Otherwise, the author of a source could choose the servers that get the user's secrets.
+            throw ShellFailure.usage(claim + ", but a source can only name a profile, not a file of profiles");
+        }
         if (profileName().filter(other -> !other.equals(name)).isPresent()) {
             throw contradiction(
                     claim,
@@ -262,9 +289,8 @@ final class ShellOptions {
     }
 
     private Profile profile(String name, Optional<String> givenServers) {
-        ProfileFile.Section section = new ProfileFile(environment).find(name);
-        Map<String, String> properties =
-                clientProperties(section.clientConfiguration().filter(file -> !parsed.has("--client-configuration")));
+        ProfileFile.Section section = ProfileFile.select(environment, name);
+        Map<String, String> properties = parsed.has("--client-configuration") ? new HashMap<>() : propertiesOf(section);
         section.tls().ifPresent(isTls -> properties.put(ZKClientConfig.SECURE_CLIENT, isTls.toString()));
         Profile anonymous = new Profile(
                 name, section.servers(), section.isReadOnly(), List.of(), properties, false, section.clusterId());
@@ -300,9 +326,7 @@ final class ShellOptions {
         try {
             String inherited = isSet(SERVERS_VARIABLE)
                     ? variable(SERVERS_VARIABLE)
-                    : new ProfileFile(environment)
-                            .find(variable(Profile.VARIABLE))
-                            .servers();
+                    : ProfileFile.select(environment, variable(Profile.VARIABLE)).servers();
             ShellSession.checkServers(inherited);
             return Profile.shareAServer(inherited, servers);
         } catch (ShellFailure unknownServers) {

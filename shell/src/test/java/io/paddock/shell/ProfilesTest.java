@@ -75,6 +75,16 @@ class ProfilesTest {
     }
 
     @Test
+    void aFileWithOneProfileNeedsNoInstallation() throws Exception {
+        Path own = Files.writeString(
+                file.resolveSibling("ann.profile"), "[ann]\nservers = " + servers + "\nauth = @ann.secret\n");
+        Path several = Files.move(file, file.resolveSibling("all.profile"));
+
+        assertThat(output("--profile " + own + " whoami")).contains("digest: ann");
+        assertThat(output("--profile " + several + " whoami")).contains("must have one profile, but has 2");
+    }
+
+    @Test
     void otherServersGetNeitherTheCredentialsNorTheName(ServerUnderTest.Server server) throws Exception {
         try (Relay other = new Relay(server.address())) {
             run("--profile prod create /a 1");

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 final class EnsembleReader {
     private static final String SERVER_PREFIX = "server.";
     private static final String START_ALONE = "paddock.startAlone";
+    private static final String SERVER_ID = "paddock.serverId";
 
     private final SettingSource source;
     private final ConfigEnvironment environment;
@@ -44,7 +45,7 @@ final class EnsembleReader {
             }
         }
         List<EnsembleMember> members = dynamicFile.isPresent() ? dynamicMembers(dynamicFile.get()) : members(source);
-        Optional<Integer> number = myid.number();
+        Optional<Integer> number = serverId();
         EnsembleSettings settings = new EnsembleSettings(
                 source.text("paddock.clusterName"),
                 number.orElse(members.size() == 1 ? members.get(0).id() : EnsembleSettings.NO_ID),
@@ -63,6 +64,27 @@ final class EnsembleReader {
                 source.number("paddock.stopWaitSeconds"));
         check(settings, number.isPresent());
         return settings;
+    }
+
+    /** The data belongs to the server in {@code myid}, so a setting must not give it to another one. */
+    private Optional<Integer> serverId() throws ConfigException {
+        Optional<Integer> inFile = myid.number();
+        Optional<Setting> setting = source.find(SERVER_ID);
+        if (setting.isEmpty()) {
+            return inFile;
+        }
+        int id = source.number(SERVER_ID);
+        if (inFile.isPresent() && inFile.get() != id) {
+            throw SettingSource.wrong(setting.get(), "expected " + inFile.get() + ", the number in dataDir/myid,");
+        }
+        return Optional.of(id);
+    }
+
+    private ConfigException noMember(EnsembleSettings settings) {
+        List<Integer> ids = settings.members().stream().map(EnsembleMember::id).toList();
+        return source.find(SERVER_ID)
+                .map(setting -> SettingSource.wrong(setting, "expected one of " + ids + ", the servers of the ensemble,"))
+                .orElseGet(() -> myid.stranger(settings.serverId(), ids));
     }
 
     private MemberFile ownFile() throws ConfigException {
@@ -205,10 +227,7 @@ final class EnsembleReader {
         if (!hasNumber) {
             throw myid.missing();
         }
-        EnsembleMember self = settings.self()
-                .orElseThrow(() -> myid.stranger(
-                        settings.serverId(),
-                        settings.members().stream().map(EnsembleMember::id).toList()));
+        EnsembleMember self = settings.self().orElseThrow(() -> noMember(settings));
         checkRole(self);
         Voters voters = GroupLines.votersOf(settings.members());
         if (voters.hasGroups()) {

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * Whether and where Prometheus finds metrics, {@code metricsProvider.*}.
  *
- * @param listen {@code metricsProvider.httpHost} and {@code metricsProvider.httpPort}; {@link HostPort#NONE} unless ZooKeeper's provider for
- *     Prometheus is asked for
+ * @param listen {@code metricsProvider.httpHost} and {@code metricsProvider.httpPort}; {@link HostPort#NONE} unless {@code paddock.metrics} or
+ *     ZooKeeper's provider for Prometheus is set
  * @param includesJvm {@code metricsProvider.exportJvmInfo}
  * @param tls the settings for TLS if {@code admin.needClientAuth} requires certificates, or {@link TlsSettings#NONE}
  */
@@ -29,7 +29,7 @@ public record MetricsSettings(HostPort listen, boolean includesJvm, TlsSettings 
         }
         HostPort place =
                 new HostPort(source.text("metricsProvider.httpHost"), source.number("metricsProvider.httpPort"));
-        boolean isWanted = provider.equals(PROMETHEUS);
+        boolean isWanted = source.flag("paddock.metrics") || provider.equals(PROMETHEUS);
         return new MetricsSettings(
                 isWanted ? place : HostPort.NONE,
                 source.flag("metricsProvider.exportJvmInfo"),

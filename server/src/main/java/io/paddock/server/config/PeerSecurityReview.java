@@ -2,8 +2,6 @@ package io.paddock.server.config;
 
 /** Warns if the Raft port and the peer port are less protected than an operator may believe. */
 record PeerSecurityReview(ServerConfig config, SettingSource source) {
-    private static final String HOST_CHECK = "ssl.quorum.clientHostnameVerification";
-
     void run() throws ConfigException {
         PeerTlsSettings peers = config.peerTls();
         if (peers.isNone() && source.flag(PeerTlsSettings.UNIFICATION)) {
@@ -22,7 +20,6 @@ record PeerSecurityReview(ServerConfig config, SettingSource source) {
                             + " remove it when all servers run with sslQuorum=true");
         }
         warnOfAuthentication(peers);
-        warnOfHostCheck(peers);
     }
 
     private void warnOfAuthentication(PeerTlsSettings peers) {
@@ -38,21 +35,6 @@ record PeerSecurityReview(ServerConfig config, SettingSource source) {
         return !config.ensemble().quorumListenOnAllIps()
                 && config.ensemble().members().stream()
                         .allMatch(member -> member.peerAddress().isLoopback());
-    }
-
-    /**
-     * ZooKeeper 3.9.7 makes this check by default, also in FIPS mode. Following it could split an ensemble during its
-     * upgrade from a release without the check.
-     */
-    private void warnOfHostCheck(PeerTlsSettings peers) {
-        if (needsCertificate(peers)
-                && peers.tls().verifiesHostnames()
-                && source.find(HOST_CHECK).isEmpty()) {
-            warn(
-                    "sslQuorum",
-                    "accepts a trusted certificate from any host, unlike in ZooKeeper 3.9.7; set " + HOST_CHECK
-                            + " to true or false (docs/operate/security.md)");
-        }
     }
 
     private static boolean needsCertificate(PeerTlsSettings peers) {

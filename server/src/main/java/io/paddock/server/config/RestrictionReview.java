@@ -192,7 +192,7 @@ final class RestrictionReview {
         String name = prefix + "clientHostnameVerification";
         String cause = prefix + (tls.verifiesHostnames() ? "clientAuth=none" : "hostnameVerification=false");
         refuseIf(
-                source.flag(name) && !tls.isNone() && !tls.verifiesClientHost(),
+                source.find(name).isPresent() && source.flag(name) && !tls.isNone() && !tls.verifiesClientHost(),
                 name,
                 "no host name is checked with " + cause + ": expected false");
     }

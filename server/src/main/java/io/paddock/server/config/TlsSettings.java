@@ -14,6 +14,7 @@ import java.util.List;
  * @param clientHost which host the certificate of the connecting side must name
  * @param followsFiles whether changed files are read again
  * @param revocation how to check whether a certificate was revoked
+ * @param acceptedLike if not empty, the connecting side needs a certificate that one of these settings accepts
  */
 public record TlsSettings(
         KeyStoreSettings keyStore,
@@ -24,7 +25,8 @@ public record TlsSettings(
         boolean verifiesHostnames,
         ClientHost clientHost,
         boolean followsFiles,
-        Revocation revocation) {
+        Revocation revocation,
+        List<TlsSettings> acceptedLike) {
 
     /** Whether the connecting side must have a certificate. */
     public enum ClientAuth {
@@ -66,11 +68,13 @@ public record TlsSettings(
             false,
             ClientHost.ANY,
             false,
-            Revocation.UNASKED);
+            Revocation.UNASKED,
+            List.of());
 
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
     private static final String CLIENTS = "ssl.";
     private static final String PEERS = "ssl.quorum.";
+    private static final String TRUSTS_CLIENTS = "paddock.httpTrustsClients";
     /** Ignoring these settings silently would reduce the security that the operator expects. */
     private static final List<String> NOT_SUPPORTED = List.of("context.supplier.class");
 
@@ -78,6 +82,7 @@ public record TlsSettings(
     public TlsSettings {
         protocols = List.copyOf(protocols);
         ciphers = List.copyOf(ciphers);
+        acceptedLike = List.copyOf(acceptedLike);
     }
 
     /** Returns whether there is no encryption. */
@@ -96,9 +101,9 @@ public record TlsSettings(
     }
 
     /** Returns a copy with other keys and certificates. */
-    public TlsSettings withStores(KeyStoreSettings keys, KeyStoreSettings trusted) {
+    public TlsSettings withStores(KeyStoreSettings keys, KeyStoreSettings trusted, List<TlsSettings> like) {
         return new TlsSettings(
-                keys, trusted, protocols, ciphers, clientAuth, verifiesHostnames, clientHost, followsFiles, revocation);
+                keys, trusted, protocols, ciphers, clientAuth, verifiesHostnames, clientHost, followsFiles, revocation, like);
     }
 
     /**
@@ -108,6 +113,8 @@ public record TlsSettings(
      */
     static TlsSettings ofClients(SettingSource source, ConfigEnvironment.TextFiles files, String wanted)
             throws ConfigException {
+        // Checks the value even if no HTTP port asks for certificates.
+        source.value(TRUSTS_CLIENTS);
         var provider = source.find(CLIENTS + "authProvider");
         if (provider.isPresent() && !source.text(CLIENTS + "authProvider").equals("x509")) {
             throw SettingSource.wrong(provider.get(), "expected x509, the only supported one,");
@@ -149,7 +156,7 @@ public record TlsSettings(
         if (needsClientAuth && peers.trustStore.isNone()) {
             throw missing(source, AdminServerSettings.CLIENT_AUTH, PEERS + "trustStore.location");
         }
-        return new TlsSettings(
+        TlsSettings own = new TlsSettings(
                 peers.keyStore,
                 peers.trustStore,
                 peers.protocols,
@@ -158,7 +165,44 @@ public record TlsSettings(
                 peers.verifiesHostnames,
                 ClientHost.ANY,
                 peers.followsFiles,
-                peers.revocation);
+                peers.revocation,
+                List.of());
+        return needsClientAuth && trustsClients(source) ? own.alsoAccepting(httpClients(source, files)) : own;
+    }
+
+    /**
+     * Without the HTTP API, the admin port shows the paths of all clients to each holder of a certificate, as
+     * ZooKeeper's does. So there the operator must ask for the clients' CA.
+     */
+    private static boolean trustsClients(SettingSource source) throws ConfigException {
+        boolean hasStores = !source.text(CLIENTS + "keyStore.location").isEmpty()
+                && !source.text(CLIENTS + "trustStore.location").isEmpty();
+        return source.flag(TRUSTS_CLIENTS, hasStores && source.flag("paddock.httpApi"));
+    }
+
+    /** Without a trust store, every public CA would count. */
+    private static TlsSettings httpClients(SettingSource source, ConfigEnvironment.TextFiles files)
+            throws ConfigException {
+        TlsSettings clients = from(source, files, CLIENTS, "client.certReload");
+        if (clients.trustStore.isNone()) {
+            throw missing(source, TRUSTS_CLIENTS, CLIENTS + "trustStore.location");
+        }
+        return clients;
+    }
+
+    /** Each certificate is checked by the rules of its own CA. The port itself needs the means for the stricter ones. */
+    private TlsSettings alsoAccepting(TlsSettings clients) {
+        return new TlsSettings(
+                keyStore,
+                trustStore,
+                protocols,
+                ciphers,
+                clientAuth,
+                verifiesHostnames,
+                clients.clientHost,
+                followsFiles || clients.followsFiles,
+                revocation == Revocation.UNASKED ? clients.revocation : revocation,
+                List.of(this, clients));
     }
 
     /** Without TLS, a mistake in its settings endangers nothing. */
@@ -204,7 +248,8 @@ public record TlsSettings(
                 source.flag(prefix + "hostnameVerification"),
                 clientHost(source, prefix),
                 source.flag(follow),
-                revocation(source, prefix));
+                revocation(source, prefix),
+                List.of());
     }
 
     /** As in ZooKeeper 3.9.5, {@code hostnameVerification=false} turns the check off for both sides. */

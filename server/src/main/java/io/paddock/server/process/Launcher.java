@@ -11,6 +11,11 @@ public final class Launcher {
 
     private Launcher() {}
 
+    /** Returns how the operator calls {@code bin/paddock}. */
+    public static String paddockCommand() {
+        return property("paddock").orElse("bin/paddock");
+    }
+
     /** Returns how the operator calls the shell, such as {@code paddock shell}. */
     public static String shellCommand() {
         return property("shell").orElse("bin/shell.sh");

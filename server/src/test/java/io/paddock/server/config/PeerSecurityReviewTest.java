@@ -1,6 +1,7 @@
 package io.paddock.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,15 +56,41 @@ class PeerSecurityReviewTest {
         "fips-mode=true,true",
         "fips-mode=false,true",
         "ssl.quorum.clientHostnameVerification=false,false",
-        "ssl.quorum.clientHostnameVerification=true,false",
+        "ssl.quorum.clientHostnameVerification=true,true",
         "ssl.quorum.hostnameVerification=false,false",
-        "ssl.quorum.clientAuth=none,false",
-        "portUnification=true,false"
+        "ssl.quorum.clientAuth=none,false"
     })
-    void aServerWarnsIfOnlyZooKeeperWouldRefuseAPeerForItsHost(String lines, boolean warns) throws ConfigException {
-        assertThat(parse(lines + TLS + MEMBERS).notices())
-                .filteredOn(notice -> notice.text().contains("set ssl.quorum.clientHostnameVerification"))
-                .hasSize(warns ? 1 : 0);
+    void aServerChecksTheHostOfAConnectingServerUnlessASettingPreventsThat(String lines, boolean checks)
+            throws ConfigException {
+        assertThat(parse(lines + TLS + MEMBERS).config().peerTls().tls().verifiesClientHost())
+                .isEqualTo(checks);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "paddock.httpApi=true,true",
+        "paddock.httpApi=true paddock.httpTrustsClients=false,false",
+        "admin.enableServer=true,false",
+        "admin.enableServer=true paddock.httpTrustsClients=true,true"
+    })
+    void theHttpPortsTrustTheClientsWithTheApiOrOnRequest(String lines, boolean trusts) throws ConfigException {
+        AdminSettings admin = parse(lines + " admin.forceHttps=true admin.needClientAuth=true paddock.metrics=true"
+                        + " secureClientPort=2281 ssl.keyStore.location=/k.pem ssl.trustStore.location=/clients.pem"
+                        + TLS + MEMBERS)
+                .config()
+                .admin();
+
+        assertThat(admin.metrics().tls()).isEqualTo(admin.server().tls());
+        assertThat(admin.server().tls().acceptedLike())
+                .filteredOn(like -> like.trustStore().file().endsWith("clients.pem"))
+                .hasSize(trusts ? 1 : 0);
+    }
+
+    @Test
+    void theHttpPortsNeverTrustThePublicCasForClients() {
+        assertThatThrownBy(() -> parse("admin.enableServer=true admin.forceHttps=true admin.needClientAuth=true"
+                        + " paddock.httpTrustsClients=true" + TLS + MEMBERS))
+                .hasMessageContaining("expected ssl.trustStore.location to be set as well");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.paddock.shell.session;
 
 import io.paddock.provision.tree.EnsembleIdentity;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +43,16 @@ public record Profile(
     public Profile {
         credentials = List.copyOf(credentials);
         clientProperties = Map.copyOf(clientProperties);
+    }
+
+    /** Returns whether the value of {@code --profile} names a file that consists of one profile. */
+    public static boolean isFile(String name) {
+        return name.endsWith(".profile");
+    }
+
+    /** Returns a value for {@link #VARIABLE} that selects this profile in any working directory. */
+    String selector() {
+        return isFile(name) ? Path.of(name).toAbsolutePath().toString() : name;
     }
 
     /** Returns whether every server in a connect string is one of this profile. */

@@ -280,7 +280,7 @@ public final class ShellSession {
         // That shell rejects a profile next to other servers. A read-only one stays, so that it cannot write.
         variables.put(
                 Profile.VARIABLE,
-                profile().owns(servers()) || profile().isReadOnly() ? profile().name() : "");
+                profile().owns(servers()) || profile().isReadOnly() ? profile().selector() : "");
         if (profile().hidesAuthVariable()) {
             // Next to these servers, the inherited credentials would pass for theirs.
             variables.put(Profile.AUTH_VARIABLE, "");

@@ -189,22 +189,11 @@ final class SettingsComparison {
         if (config.ensemble().isStandalone() || tls.clientAuth() == TlsSettings.ClientAuth.NONE) {
             return;
         }
-        boolean hasTls = theirs.value("sslQuorum").orElse("").equals("true");
         if (skipsCheck && tls.verifiesClientHost()) {
             add(
                     Level.CHANGES,
                     "ZooKeeper ignores " + name + " in its FIPS mode, and Paddock does not: the certificate of each"
-                            + " server must name the host from which it connects");
-        } else if (hasTls
-                && !skipsCheck
-                && tls.verifiesHostnames()
-                && !tls.verifiesClientHost()
-                && theirs.written(name).isEmpty()) {
-            add(
-                    Level.PREVENTS,
-                    "access control would differ: ZooKeeper checks the host name of a server that connects,"
-                            + " and Paddock does not by default; to keep ZooKeeper's behaviour, add to zoo.cfg: "
-                            + name + "=true");
+                            + " server must name the host from which it connects. Behind NAT or a proxy, set it to false");
         }
     }
 }

@@ -6,6 +6,7 @@ import io.paddock.server.process.FileStamp;
 import io.paddock.textfile.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -62,8 +63,7 @@ public final class CurrentTls implements Supplier<TlsMaterial> {
         }
         read = found;
         try {
-            material = TlsMaterial.load(
-                    settings.withStores(withPassword(settings.keyStore()), withPassword(settings.trustStore())));
+            material = TlsMaterial.load(withPasswords(settings));
             LOG.info("{} has changed: new connections use the new content", files());
         } catch (IOException unusable) {
             LOG.warn(
@@ -78,10 +78,21 @@ public final class CurrentTls implements Supplier<TlsMaterial> {
     }
 
     private List<Path> files() {
-        return Stream.of(settings.keyStore(), settings.trustStore())
+        return Stream.concat(
+                        Stream.of(settings.keyStore(), settings.trustStore()),
+                        settings.acceptedLike().stream().map(TlsSettings::trustStore))
                 .flatMap(store -> Stream.of(store.file(), store.passwordFile()))
                 .filter(file -> !file.toString().isEmpty())
+                .distinct()
                 .toList();
+    }
+
+    private static TlsSettings withPasswords(TlsSettings settings) throws IOException {
+        List<TlsSettings> like = new ArrayList<>();
+        for (TlsSettings other : settings.acceptedLike()) {
+            like.add(withPasswords(other));
+        }
+        return settings.withStores(withPassword(settings.keyStore()), withPassword(settings.trustStore()), like);
     }
 
     private static KeyStoreSettings withPassword(KeyStoreSettings store) throws IOException {

@@ -10,12 +10,12 @@ import java.security.KeyStore;
 import java.security.KeyStoreException;
 
 /** Reads a file with keys or certificates in any supported format. */
-final class KeyStoreFile {
+public final class KeyStoreFile {
 
     private KeyStoreFile() {}
 
     /** Returns the contents of the file. Its keys are protected by the password of the file. */
-    static KeyStore read(KeyStoreSettings settings) throws IOException {
+    public static KeyStore read(KeyStoreSettings settings) throws IOException {
         try {
             return settings.type().equals(KeyStoreSettings.Type.PEM)
                     ? PemFile.read(settings.file(), settings.password())

@@ -17,6 +17,7 @@ import java.security.cert.PKIXRevocationChecker.Option;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -164,6 +165,13 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
     }
 
     private static X509ExtendedTrustManager trust(TlsSettings settings) throws IOException, GeneralSecurityException {
+        if (!settings.acceptedLike().isEmpty()) {
+            List<X509ExtendedTrustManager> managers = new ArrayList<>();
+            for (TlsSettings other : settings.acceptedLike()) {
+                managers.add(trust(other));
+            }
+            return new AnyOfTrust(managers);
+        }
         X509ExtendedTrustManager strict = chainTrust(settings);
         if (settings.verifiesClientHost()) {
             return new ClientHostTrust(strict, settings.clientHost(), address -> List.of());

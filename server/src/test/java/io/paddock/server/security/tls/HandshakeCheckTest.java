@@ -100,6 +100,6 @@ class HandshakeCheckTest {
                 true,
                 TlsSettings.ClientHost.ANY,
                 false,
-                TlsSettings.Revocation.UNASKED);
+                TlsSettings.Revocation.UNASKED, List.of());
     }
 }

@@ -34,7 +34,7 @@ class TlsMaterialTest {
                 true,
                 TlsSettings.ClientHost.ANY,
                 false,
-                Revocation.UNASKED);
+                Revocation.UNASKED, List.of());
 
         assertThatThrownBy(() -> TlsMaterial.load(settings))
                 .isInstanceOf(IOException.class)
@@ -54,7 +54,7 @@ class TlsMaterialTest {
                 true,
                 TlsSettings.ClientHost.ANY,
                 false,
-                Revocation.UNASKED);
+                Revocation.UNASKED, List.of());
 
         try (LogRecorder log = LogRecorder.of(TlsMaterial.class)) {
             TlsMaterial.load(settings);

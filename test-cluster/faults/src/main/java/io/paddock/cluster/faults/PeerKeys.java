@@ -48,6 +48,8 @@ final class PeerKeys {
         }
         return List.of(
                 "sslQuorum=true",
+                // Connections arrive from the relays, whose addresses the certificate does not name.
+                "ssl.quorum.clientHostnameVerification=false",
                 "ssl.quorum.keyStore.location=" + store,
                 "ssl.quorum.keyStore.password=" + PASSWORD,
                 "ssl.quorum.trustStore.location=" + store,

@@ -112,6 +112,8 @@ final class AutomationTest {
                 "import-zookeeper",
                 "migrate",
                 "log",
+                "init",
+                "cert",
                 "recover")) {
             assertThat(bash(home + "/bin/" + name + ".sh --help")).contains("  " + name + ".sh");
         }

@@ -47,6 +47,12 @@ final class ConnectingCertificateTest {
     }
 
     @Test
+    void onlyTheServersCheckTheHostOfTheConnectingSideByDefault() throws Exception {
+        assertThat(accepted(ServerKind.PADDOCK, "hostnameVerification=true"))
+                .containsExactly("address name", "address name", "address name other");
+    }
+
+    @Test
     void aReverseNameCountsByDefaultOnlyBetweenServers() throws Exception {
         assertThat(accepted(ServerKind.PADDOCK, "clientHostnameVerification=true"))
                 .containsExactly("address name", "address name", "address");
@@ -80,7 +86,6 @@ final class ConnectingCertificateTest {
         assertThat(accepted(ServerKind.ZOOKEEPER, lines)).containsExactly(expected, expected, clients);
     }
 
-    /** The reason for the warning of a server without {@code ssl.quorum.clientHostnameVerification}. */
     @Test
     @Tag("release")
     void zooKeeperChecksTheHostOfAConnectingServerByDefault() throws Exception {
@@ -130,7 +135,7 @@ final class ConnectingCertificateTest {
         if (lines.contains("clientHostnameVerification")) {
             settings = settings.withConfig("fips-mode", "false");
         } else if (lines.contains("clientAuth")) {
-            // Only ZooKeeper makes this check by default.
+            // Between servers, this check is the default.
             settings = settings.withConfig("ssl.quorum.clientHostnameVerification", "false");
         }
         for (String prefix : List.of("ssl.", "ssl.quorum.")) {
