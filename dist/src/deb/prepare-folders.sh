@@ -49,6 +49,12 @@ require_files() {
   exit
 }
 
+hangs() {
+  local result=0
+  timeout 3 stat --file-system "$1/" >/dev/null 2>&1 || result=$?
+  [ "$result" -eq 124 ]
+}
+
 has_line() {
   [ -f "$1" ] && grep -q -x -F -- "$2" "$1"
 }
@@ -68,6 +74,11 @@ folders=$(LC_ALL=C sort -u <<<"$folders")
 mkdir -p "${known%/*}"
 touch "$known"
 while IFS= read -r folder; do
+  # The backups may be on a share that hangs, and the server can serve without them.
+  if [ "$folder" != "$data" ] && hangs "$folder"; then
+    printf '%s does not answer, so it is left as it is.\n' "$folder" >&2
+    continue
+  fi
   is_new=
   has_line "$known" "$folder" || is_new=yes
   if holds_no_data "$folder" && is_controlled_by_root "$folder" && is_controlled_by_root "$(readlink -m "$folder")"; then

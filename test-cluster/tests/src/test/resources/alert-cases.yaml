@@ -6,36 +6,32 @@ tests:
     input_series:
       - {series: 'up{job="paddock", instance="leader"}', values: 1+0x20 stale}
       - {series: 'up{job="paddock", instance="follower"}', values: 1+0x10 stale}
-      - {series: 'quorum_size{job="paddock", instance="leader"}', values: 3+0x20 stale}
-      - {series: 'quorum_size{job="paddock", instance="follower"}', values: 3+0x10 stale}
-      - {series: 'synced_followers{job="paddock", instance="leader"}', values: 2+0x10 1+0x9 stale}
+      - {series: 'health_problems{job="paddock", instance="leader"}', values: 0+0x20 stale}
+      - {series: 'health_problems{job="paddock", instance="leader", severity="warning", kind="down", server="2"}', values: _x11 1+0x9 stale}
     promql_expr_test:
       - expr: ALERTS
         eval_time: 10m
         exp_samples: []
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 15m
-        exp_samples: [{labels: '{alertname="PaddockFollowerMissing"}', value: 1}]
+        exp_samples: [{labels: '{alertname="PaddockProblem"}', value: 1}]
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 23m
         exp_samples: [{labels: '{alertname="PaddockAbsent"}', value: 1}]
-  # Certificates for a year with 29 and 31 days left, one for a day at its half, an expired one, and no TLS.
+  # Both servers report a certificate of server 1 and the missing backups. One sees a clock ahead for a minute.
   - interval: 1m
     input_series:
-      - {series: 'certificate_left_seconds{job="paddock", instance="soon"}', values: 2505600+0x10}
-      - {series: 'certificate_lifetime_seconds{job="paddock", instance="soon"}', values: 31536000+0x10}
-      - {series: 'certificate_left_seconds{job="paddock", instance="later"}', values: 2678400+0x10}
-      - {series: 'certificate_lifetime_seconds{job="paddock", instance="later"}', values: 31536000+0x10}
-      - {series: 'certificate_left_seconds{job="paddock", instance="daily"}', values: 43200+0x10}
-      - {series: 'certificate_lifetime_seconds{job="paddock", instance="daily"}', values: 86400+0x10}
-      - {series: 'certificate_left_seconds{job="paddock", instance="expired"}', values: -60+0x10}
-      - {series: 'certificate_lifetime_seconds{job="paddock", instance="expired"}', values: 86400+0x10}
-      - {series: 'certificate_left_seconds{job="paddock", instance="plain"}', values: 0+0x10}
-      - {series: 'certificate_lifetime_seconds{job="paddock", instance="plain"}', values: 0+0x10}
+      - {series: 'health_problems{job="paddock", instance="one", severity="critical", kind="certificate", server="1"}', values: 1+0x10}
+      - {series: 'health_problems{job="paddock", instance="two", severity="critical", kind="certificate", server="1"}', values: 1+0x10}
+      - {series: 'health_problems{job="paddock", instance="one", severity="notice", kind="backup-missing"}', values: 1+0x10}
+      - {series: 'health_problems{job="paddock", instance="two", severity="notice", kind="backup-missing"}', values: 1+0x10}
+      - {series: 'health_problems{job="paddock", instance="two", severity="warning", kind="clock", server="2"}', values: _x9 1 1}
     promql_expr_test:
-      - expr: count by (instance) (ALERTS{alertname="PaddockCertificateExpires", alertstate="firing"})
+      - expr: count by (severity, kind) (ALERTS{alertname="PaddockProblem", alertstate="firing"})
         eval_time: 10m
-        exp_samples: [{labels: '{instance="soon"}', value: 1}, {labels: '{instance="expired"}', value: 1}]
+        exp_samples:
+          - {labels: '{severity="critical", kind="certificate"}', value: 1}
+          - {labels: '{severity="notice", kind="backup-missing"}', value: 1}
   # The chart's annotations, as Prometheus' community chart relabels them. Another program's pod is down all the time.
   # After ten minutes, release a gets a pod that never answers. After twenty, release b is removed.
   - interval: 1m
@@ -65,9 +61,9 @@ tests:
   - interval: 1m
     input_series:
       - {series: 'up{job="paddock", namespace="prod", app_kubernetes_io_instance="a", instance="a0"}', values: 1+0x30}
-      - {series: 'raft_peer_lag_entries{job="paddock", namespace="prod", app_kubernetes_io_instance="a", instance="a0", peer="2"}', values: 0+0x5 5000+0x24}
+      - {series: 'health_problems{job="paddock", namespace="prod", app_kubernetes_io_instance="a", instance="a0", severity="warning", kind="behind", server="2"}', values: _x6 1+0x24}
       - {series: 'up{job="paddock", namespace="prod", app_kubernetes_io_instance="b", instance="b0"}', values: 1+0x20 stale}
-      - {series: 'raft_peer_lag_entries{job="paddock", namespace="prod", app_kubernetes_io_instance="b", instance="b0", peer="2"}', values: 0+0x20 stale}
+      - {series: 'health_problems{job="paddock", namespace="prod", app_kubernetes_io_instance="b", instance="b0"}', values: 0+0x20 stale}
     promql_expr_test:
       - expr: ALERTS
         eval_time: 5m
@@ -75,7 +71,7 @@ tests:
       - expr: count by (alertname, app_kubernetes_io_instance, server) (ALERTS{alertstate="firing"})
         eval_time: 25m
         exp_samples:
-          - {labels: '{alertname="PaddockServerLags", app_kubernetes_io_instance="a", server="2"}', value: 1}
+          - {labels: '{alertname="PaddockProblem", app_kubernetes_io_instance="a", server="2"}', value: 1}
           - {labels: '{alertname="PaddockAbsent", app_kubernetes_io_instance="b"}', value: 1}
   # Static jobs of any name. One server never answers, and one stops after ten minutes. A job that includes other
   # programs and a ZooKeeper in trouble cause no alerts.
@@ -124,14 +120,3 @@ tests:
         eval_time: 5m
         exp_samples:
           - {labels: '{alertname="PaddockAbsent"}', value: 1}
-  # Only the disk of dataLogDir is full.
-  - interval: 1m
-    input_series:
-      - {series: 'up{job="paddock", instance="full"}', values: 1+0x5}
-      - {series: 'data_dir_free_bytes{job="paddock", instance="full"}', values: 9000000000+0x5}
-      - {series: 'disk_spare_bytes{job="paddock", instance="full"}', values: -1+0x5}
-    promql_expr_test:
-      - expr: count by (alertname, instance) (ALERTS{alertstate="firing"})
-        eval_time: 5m
-        exp_samples:
-          - {labels: '{alertname="PaddockDiskReserveUsed", instance="full"}', value: 1}

@@ -414,6 +414,7 @@ public final class PaddockServer implements AutoCloseable {
                 .services()
                 .figures(status, statistics, listeners.gate().refusals(), store::isUnchecked);
         Overview overview = listeners.services().overview(status, figures, statistics.samples());
+        ports.operators().metrics().reportHealth(overview.health()::findings);
         replicated.changes().ifPresent(feed -> ports.operators().serveApi(listeners.gate(), feed, overview, published));
         ports.operators()
                 .serveCommands(

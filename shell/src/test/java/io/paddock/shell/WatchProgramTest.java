@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -86,6 +87,31 @@ class WatchProgramTest {
             awaitLog("changed /app 2\nend\n");
             watch.interrupt();
         }
+    }
+
+    @Test
+    void theWatchExitsIfTheServersHaveLostTheDataThatItHasSeen(ServerUnderTest.Server server) throws Exception {
+        // The empty ensemble must not catch up by the sessions with which the watch tests it.
+        write(String.join("; ", Collections.nCopies(200, "set /app 1")));
+        try (ServerUnderTest.Server empty = server.second();
+                Relay relay = new Relay(server.address());
+                ShellUnderTest.Running watch = start(
+                        "-s",
+                        servers.replace(server.address(), relay.address()),
+                        "--timeout",
+                        "6000",
+                        "--connect-timeout",
+                        "4000",
+                        "watch",
+                        "/app")) {
+            relay.leadTo(empty.address());
+            relay.cut();
+            relay.reconnect();
+
+            assertThat(watch.join()).isEqualTo(ExitStatus.NO_CONNECTION);
+        }
+        assertThat(shell.transcript().text()).contains("accept new sessions, but not that of this watch");
+        assertThat(log()).isEmpty();
     }
 
     /** The rounds mostly wait, so they run side by side. */

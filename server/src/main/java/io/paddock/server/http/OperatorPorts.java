@@ -76,6 +76,7 @@ public final class OperatorPorts implements AutoCloseable {
     private final SocketBudget sockets =
             new SocketBudget(ProcessLimits.ofThisProcess().connectionsMax());
     private final HealthPages health = new HealthPages();
+    private final MetricsPage metrics;
     private final Optional<HttpApi> api;
     private final ExecutorService apiThreads;
     private final OperatorCommands operatorCommands;
@@ -94,6 +95,7 @@ public final class OperatorPorts implements AutoCloseable {
     public OperatorPorts(ServerConfig config, ProcessFourLetterCommands words, EventLoops loops, Executor handshakes) {
 
         this.settings = config.admin();
+        this.metrics = new MetricsPage(settings.metrics().includesJvm());
         this.configuredHosts = hostsIn(config);
         this.apiThreads = OnDemandThreads.atMost(
                 HttpApi.THREADS, OptionalWork.threads("http-api", "answer a request of the HTTP API"));
@@ -154,7 +156,6 @@ public final class OperatorPorts implements AutoCloseable {
         }
         HostPort listen = settings.metrics().listen();
         if (!listen.isNone()) {
-            MetricsPage metrics = new MetricsPage(settings.metrics().includesJvm());
             pages.add(metrics::serve);
             TlsSettings tls = settings.metrics().tls();
             // Plain HTTP stays open for probes.
@@ -260,6 +261,11 @@ public final class OperatorPorts implements AutoCloseable {
     /** Returns the pages for probes. */
     public HealthPages probes() {
         return health;
+    }
+
+    /** Returns the page for Prometheus. */
+    public MetricsPage metrics() {
+        return metrics;
     }
 
     /** Returns the file descriptors that these ports share with the connections of clients. */

@@ -55,6 +55,11 @@ public final class Namespaces {
         }
     }
 
+    /** Returns the number of writes that quotas have rejected, in all namespaces. */
+    public long quotaErrors() {
+        return all().stream().mapToLong(counts -> counts.quotaErrors().sum()).sum();
+    }
+
     /** Returns the label of a path, which may become a new one. */
     public String labelOf(String path) {
         return table.of(path).label();

@@ -40,6 +40,15 @@ public final class ProgramRun implements AutoCloseable {
         return files.anyMatch(file -> file.isFile() && file.canExecute());
     }
 
+    /** Returns whether this process can start programs. An update of Java replaces the helper that it needs for that. */
+    public static boolean canStartAny() throws InterruptedException {
+        try {
+            return new ProcessBuilder("/bin/sh", "-c", ":").start().waitFor() == 0;
+        } catch (IOException impossible) {
+            return false;
+        }
+    }
+
     /**
      * Returns the exit status, or nothing after the timeout. {@link #close} then stops the program.
      *

@@ -298,6 +298,23 @@ public final class ShellSession {
         return ServerDiagnosis.isHopeless(settings());
     }
 
+    /** Returns whether this session has lost its connection although a new one gets one. May wait like {@link #zooKeeper}. */
+    public boolean isAloneRefused() throws InterruptedException {
+        if (!isLost()) {
+            return false;
+        }
+        try (OtherSession fresh = open(servers())) {
+            var _ = fresh.zooKeeper();
+            return isLost();
+        } catch (ShellFailure outage) {
+            return false;
+        }
+    }
+
+    private boolean isLost() {
+        return connection().filter(it -> it.phase() == Connection.Phase.LOST).isPresent();
+    }
+
     /** Returns the session timeout that the shell asks for. */
     public int timeoutMs() {
         return settings().sessionTimeoutMs();

@@ -62,6 +62,7 @@ final class HealthCheck {
         problems.addAll(AccessRulesCheck.of(servers));
         backups(servers).ifPresent(problems::add);
         staleFiles(servers).ifPresent(problems::add);
+        problems.addAll(tenants(servers));
         String summary = isServing && quorum.hasGroups() && voters > 1 && spare >= 0
                 ? summaryOfGroups(quorum.current(), reliable, spare)
                 : summary(isServing, voters, spare);
@@ -212,6 +213,31 @@ final class HealthCheck {
                                 + " still have ZooKeeper's files, which Paddock does not update.",
                         schedule + " Then run `paddock migrate finalize` on each of these machines: it moves the files"
                                 + " aside, or names the obstacle."));
+    }
+
+    /** Notices, because the ensemble protects itself, and no tenant must be able to fail its probes. */
+    private static List<Problem> tenants(List<ServerView> servers) {
+        List<Problem> problems = new ArrayList<>();
+        if (isReported(servers, Stat.QUOTA_REACHED)) {
+            problems.add(ofEnsemble(
+                    Severity.NOTICE,
+                    "quota-reached",
+                    "In the last five minutes, a hard quota has rejected writes.",
+                    "The log and the metric `quota_exceeded_error_per_namespace` name the subtree. Delete znodes there,"
+                            + " or raise its quota."));
+        }
+        if (isReported(servers, Stat.WRITERS_SLOWED)) {
+            problems.add(ofEnsemble(
+                    Severity.NOTICE,
+                    "flooding",
+                    "In the last five minutes, clients have written faster than the disks could follow, and were slowed.",
+                    "Find them with the shell's `top --by bytes`, and slow them with `limit`."));
+        }
+        return problems;
+    }
+
+    private static boolean isReported(List<ServerView> servers, Stat flag) {
+        return servers.stream().anyMatch(server -> server.stats().get(flag).orElse(0) != 0);
     }
 
     private static Problem ofEnsemble(Severity severity, String kind, String text, String remedy) {

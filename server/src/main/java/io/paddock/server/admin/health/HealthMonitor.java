@@ -1,14 +1,17 @@
 package io.paddock.server.admin.health;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.server.admin.monitor.MetricsPage;
 import io.paddock.server.admin.operations.OperatorRights;
 import io.paddock.server.admin.status.MemberFigures;
 import io.paddock.server.ensemble.admission.Admission;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -18,6 +21,16 @@ import org.slf4j.LoggerFactory;
 public final class HealthMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
+
+    /** Several periodic checks fit into this time, even on an idle server. */
+    private static final Duration CHECK_AGE_MAX = Duration.ofMinutes(2);
+
+    private static final Problem UNCHECKED = new Problem(
+            Problem.Severity.WARNING,
+            "unchecked",
+            OptionalInt.empty(),
+            "This server has not completed a check of the health for two minutes.",
+            "Read its log.");
 
     private final Admission admission;
     private final MemberFigures members;
@@ -29,6 +42,11 @@ public final class HealthMonitor {
     /** Has only the current problems. */
     @GuardedBy("this")
     private Map<String, Long> sinceMs = Map.of();
+
+    /** The result of the last complete check. */
+    private volatile Checked last = new Checked(List.of(), System.nanoTime());
+
+    private record Checked(List<Problem> problems, long endNanos) {}
 
     /** A problem with the time at which this server has first noticed it, in ms since 1970 */
     public record Dated(Problem problem, long sinceMs) {}
@@ -86,7 +104,18 @@ public final class HealthMonitor {
         RaftCheck.Observer self = new RaftCheck.Observer(members.self(), members.heardMs(), members.unansweredMs());
         Health found = HealthCheck.of(all, AdmissionCheck.of(all, admission), self, format.getAsInt(), Instant.now());
         Health health = noSpace.get().map(found::rejectingGrowth).orElse(found).limiting(limits.getAsInt());
+        last = new Checked(health.problems(), System.nanoTime());
         return new Report(health, dated(health.problems()), rights.describe());
+    }
+
+    /** Returns the problems of the last check, for the metric. Does not wait, and never passes an old result off as new. */
+    public List<MetricsPage.Finding> findings() {
+        Checked checked = last;
+        boolean isOld = System.nanoTime() - checked.endNanos() > CHECK_AGE_MAX.toNanos();
+        return (isOld ? List.of(UNCHECKED) : checked.problems())
+                .stream()
+                .map(problem -> new MetricsPage.Finding(problem.severity().word(), problem.kind(), problem.server()))
+                .toList();
     }
 
     private synchronized List<Dated> dated(List<Problem> problems) {
@@ -109,7 +138,7 @@ public final class HealthMonitor {
                 .orElseGet(System::currentTimeMillis);
     }
 
-    /** Checks the health only to date its problems. The time between two calls is the precision of {@link Dated#sinceMs}. */
+    /** Checks the health to date its problems, and for the metric. The time between two calls is the precision of {@link Dated#sinceMs}. */
     public void noteProblems() {
         try {
             check();

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Finds the problems of one server. The limits are those of the alert rules in the examples. Used once. */
+/** Finds the problems of one server. Used once. */
 final class ServerCheck {
     private static final long LAG_ENTRIES_MAX = 1000;
     private static final long FSYNC_MS_MAX = 50;
@@ -208,7 +208,13 @@ final class ServerCheck {
     private void backups() {
         long interval = stats.get(Stat.BACKUP_INTERVAL_SECONDS).orElse(0);
         long overdue = stats.get(Stat.BACKUP_OVERDUE_SECONDS).orElse(0);
-        if (stats.get(Stat.BACKUP_FAILED).orElse(0) != 0) {
+        if (stats.get(Stat.BACKUP_HANGS).orElse(0) != 0) {
+            add(
+                    Severity.WARNING,
+                    "backup-hangs",
+                    "The backup directory of server " + server.id() + " does not answer, so the server saves no backups.",
+                    "Repair the share or the disk of `paddock.backupDir`. Backups then resume by themselves.");
+        } else if (stats.get(Stat.BACKUP_FAILED).orElse(0) != 0) {
             add(
                     Severity.WARNING,
                     "backup-failed",

@@ -1,7 +1,9 @@
 package io.paddock.server.admin.monitor;
 
 import io.paddock.server.metrics.ServerStatistics;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /** The page for Prometheus, at the path of ZooKeeper 3.9.5. Not for event loops, because it reads from disk. */
@@ -11,6 +13,14 @@ public final class MetricsPage {
 
     private final boolean includesJvm;
     private volatile Supplier<Page> page = Page::notYet;
+    private volatile Supplier<List<Finding>> health = List::of;
+
+    /**
+     * A problem that {@code health} reports.
+     *
+     * @param server nothing for a problem of the whole ensemble
+     */
+    public record Finding(String severity, String kind, OptionalInt server) {}
 
     /** The page before the server serves clients. */
     public MetricsPage(boolean includesJvm) {
@@ -21,7 +31,12 @@ public final class MetricsPage {
     public void serve(ServerStatus status, ServerStatistics statistics) {
         long startNanos = System.nanoTime();
         page = () -> new Page(
-                200, CONTENT_TYPE, PrometheusText.of(status, statistics, System.nanoTime() - startNanos, includesJvm));
+                200, CONTENT_TYPE, PrometheusText.of(status, statistics, System.nanoTime() - startNanos, includesJvm) + PrometheusText.ofHealth(health.get()));
+    }
+
+    /** Sets the source of the ensemble's problems, which must not wait. */
+    public void reportHealth(Supplier<List<Finding>> findings) {
+        health = findings;
     }
 
     /** The page at a path. Parameters are ignored. */

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.StringJoiner;
@@ -30,6 +31,7 @@ final class PrometheusText {
     private static final Pattern PEER_LAG = Pattern.compile("raft_peer_(\\d+)_lag_entries");
 
     private static final String LABELLED_LAG = "raft_peer_lag_entries";
+    private static final String HEALTH = "health_problems";
 
     private final StringBuilder text = new StringBuilder();
 
@@ -82,6 +84,20 @@ final class PrometheusText {
         if (includesJvm) {
             JvmMetrics.addTo(metrics);
         }
+        return metrics.text.toString();
+    }
+
+    /** Returns the number of problems of each kind. A sample without a kind keeps the metric in existence. */
+    static String ofHealth(List<MetricsPage.Finding> findings) {
+        Map<MetricsPage.Finding, Integer> counts = new LinkedHashMap<>();
+        findings.forEach(finding -> counts.merge(finding, 1, Integer::sum));
+        PrometheusText metrics = new PrometheusText();
+        metrics.gauge(HEALTH, 0);
+        counts.forEach((finding, count) -> {
+            Map<String, String> labels = new TreeMap<>(Map.of("severity", finding.severity(), "kind", finding.kind()));
+            finding.server().ifPresent(id -> labels.put("server", Integer.toString(id)));
+            metrics.sample(HEALTH, labels, count);
+        });
         return metrics.text.toString();
     }
 

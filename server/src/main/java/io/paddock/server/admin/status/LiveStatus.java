@@ -70,6 +70,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the current state of this server for operators. Any thread but the apply thread. */
 public final class LiveStatus implements ServerStatus {
@@ -294,7 +295,7 @@ public final class LiveStatus implements ServerStatus {
     private long bytesBelow(Path directory) {
         SizeCount count = new SizeCount();
         try {
-            Files.walkFileTree(directory, count);
+            count.add(directory);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -304,7 +305,24 @@ public final class LiveStatus implements ServerStatus {
     /** Adds up the lengths of files, and ignores those that are deleted meanwhile. */
     private final class SizeCount extends SimpleFileVisitor<Path> {
         private final Set<Object> counted = new HashSet<>();
+        private final Path backupDir = backups.folder().toAbsolutePath().normalize();
         private long bytes;
+
+        /** A walk reads the attributes of each entry, and would wait for a share that is mounted for the backups. */
+        private void add(Path path) throws IOException {
+            Path place = path.toAbsolutePath().normalize();
+            if (!backupDir.startsWith(place) || backupDir.equals(data.root().toAbsolutePath().normalize())) {
+                Files.walkFileTree(path, this);
+            } else if (backupDir.equals(place)) {
+                bytes += backups.bytes();
+            } else if (Files.isDirectory(path)) {
+                try (Stream<Path> entries = Files.list(path)) {
+                    for (Path entry : entries.toList()) {
+                        add(entry);
+                    }
+                }
+            }
+        }
 
         /** The past has its own figure, and too many files for each check of the health. */
         @Override

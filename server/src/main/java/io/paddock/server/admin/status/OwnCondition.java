@@ -5,15 +5,13 @@ import io.paddock.server.client.Refusal;
 import io.paddock.server.client.RefusedClients;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.Stat;
+import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Summary;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.process.Inodes;
 import io.paddock.server.storage.backup.Backups;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +39,8 @@ public final class OwnCondition {
     private final Backups backups;
     private final RefusedClients refusals;
     private final BooleanSupplier isUnchecked;
+    private final RecentCount quotaRejections;
+    private final RecentCount writerPauses;
 
     /** Two earlier readings of the flushes, half a minute apart. */
     @GuardedBy("this")
@@ -66,6 +66,8 @@ public final class OwnCondition {
         this.fsyncs = statistics.summary(Timing.FSYNC_TIME);
         this.backups = backups;
         this.refusals = refusals;
+        this.quotaRejections = new RecentCount(statistics.namespaces()::quotaErrors, REFUSALS_WITHIN);
+        this.writerPauses = new RecentCount(() -> statistics.counted(Counter.WRITERS_DELAYED), REFUSALS_WITHIN);
     }
 
     /** @param gauges see {@link LiveStatus#gauges} */
@@ -89,6 +91,8 @@ public final class OwnCondition {
             found.put(Stat.FSYNC_MS, slowMs);
         }
         measureBackups(found);
+        found.put(Stat.QUOTA_REACHED, quotaRejections.hasRisen(System.nanoTime()) ? 1L : 0L);
+        found.put(Stat.WRITERS_SLOWED, writerPauses.hasRisen(System.nanoTime()) ? 1L : 0L);
         found.put(Stat.CHECK_FAILED, isUnchecked.getAsBoolean() ? 1L : 0L);
         double used = (double) gauges.get(Stat.CLIENT_MEMORY_BYTES).orElseThrow()
                 / gauges.get(Stat.CLIENT_MEMORY_BYTES_MAX).orElseThrow();
@@ -122,20 +126,14 @@ public final class OwnCondition {
     }
 
     private void measureBackups(Map<Stat, Long> found) {
-        boolean hasFailed = !backups.lastFailure().isEmpty();
-        try {
-            backups.saved().stream()
-                    .findFirst()
-                    .ifPresent(newest -> found.put(
-                            Stat.BACKUP_AGE_SECONDS,
-                            Duration.between(newest.time(), Instant.now()).toSeconds()));
-        } catch (NoSuchFileException replaced) {
-            // A new backup has just replaced this one.
-            found.put(Stat.BACKUP_AGE_SECONDS, 0L);
-        } catch (IOException | UncheckedIOException unreadable) {
-            hasFailed = true;
-        }
-        found.put(Stat.BACKUP_FAILED, hasFailed ? 1L : 0L);
+        Backups.Directory directory = backups.directory();
+        directory.saved().stream()
+                .findFirst()
+                .ifPresent(newest -> found.put(
+                        Stat.BACKUP_AGE_SECONDS,
+                        Duration.between(newest.time(), Instant.now()).toSeconds()));
+        found.put(Stat.BACKUP_FAILED, directory.isUnreadable() || !backups.lastFailure().isEmpty() ? 1L : 0L);
+        found.put(Stat.BACKUP_HANGS, directory.hangs() ? 1L : 0L);
         found.put(Stat.BACKUP_OVERDUE_SECONDS, Math.max(0, backups.ageSeconds() - backups.intervalSeconds()));
     }
 }

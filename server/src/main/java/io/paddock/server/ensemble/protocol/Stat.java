@@ -74,6 +74,12 @@ public enum Stat {
     BACKUP_INTERVAL_SECONDS("condition.backup_interval_seconds", "backup_interval_seconds"),
     /** 1 if the last backup has failed. */
     BACKUP_FAILED("condition.backup_failed", ""),
+    /** 1 while the directory of the backups does not answer. */
+    BACKUP_HANGS("condition.backup_hangs", ""),
+    /** 1 if a hard quota has rejected a write in the last five minutes, while this server was the leader. */
+    QUOTA_REACHED("condition.quota_reached", ""),
+    /** 1 if clients have written faster than the store could follow in the last five minutes. */
+    WRITERS_SLOWED("condition.writers_slowed", ""),
     /** 1 while ZooKeeper's files lie where a backup job would take them for current ones. */
     STALE_FILES("condition.stale_files", ""),
     PAST_BYTES("", "past_bytes"),

@@ -2,6 +2,8 @@ package io.paddock.server.storage.backup;
 
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.server.config.BackupSettings;
+import io.paddock.server.process.OnDemandThreads;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.Progress;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.storage.NoRoomException;
@@ -20,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +40,7 @@ import org.slf4j.LoggerFactory;
  * <p>A backup must not harm the server. It pauses most of the time, so the Raft log has the disk for itself, and it gives up before it takes more than
  * half of the free space.
  *
- * <p>Thread-safe. Files are read and written by the worker only.
+ * <p>Thread-safe. The directory may be a share that hangs, so only the worker and the {@link BackupListing} touch it.
  */
 public final class Backups implements AutoCloseable {
 
@@ -54,14 +57,23 @@ public final class Backups implements AutoCloseable {
      * @param time the clock for the names of files
      * @param nanoTime the clock for the schedule
      * @param freeBytes the free space of the disk with this folder
+     * @param listing the thread that lists the directory
      */
-    record Host(BooleanSupplier serves, InstantSource time, LongSupplier nanoTime, ToLongFunction<Path> freeBytes) {}
+    record Host(BooleanSupplier serves, InstantSource time, LongSupplier nanoTime, ToLongFunction<Path> freeBytes, Executor listing) {}
+
+    /**
+     * What is known of the directory.
+     *
+     * @param saved the backups at the last successful listing, the newest first
+     */
+    public record Directory(List<SavedBackup> saved, boolean isUnreadable, boolean hangs) {}
 
     /** A backup that was just saved, and its last transaction. */
     public record Saved(Path file, long zxid) {}
 
     private final BackupSettings settings;
     private final BackupFolder folder;
+    private final BackupListing listing;
     private final Supplier<FrozenTree> freeze;
     private final String release;
     private final Host host;
@@ -76,10 +88,13 @@ public final class Backups implements AutoCloseable {
     /** When to save the next one. */
     private volatile long dueNanos;
 
+    /** Whether the worker has found the newest backup, on which the schedule depends. */
+    private volatile boolean hasSchedule;
+
     private volatile String lastFailure = "";
 
     /**
-     * Schedules the first backup at once, unless a recent one exists.
+     * Schedules the first backup at once, unless a recent one exists. Does not wait for the directory.
      *
      * @param server the id of this server
      * @param freeze freezes the tree; may wait for the disk
@@ -98,7 +113,9 @@ public final class Backups implements AutoCloseable {
                 serves,
                 InstantSource.system(),
                 System::nanoTime,
-                folder -> folder.toFile().getUsableSpace());
+                folder -> folder.toFile().getUsableSpace(),
+                // It needs no shutdown, because its thread ends when it is idle.
+                OnDemandThreads.atMost(1, OptionalWork.threads("backup-listing", "list the backups")));
         return new Backups(settings, new BackupFolder(settings.folder(), server), freeze, release, host, worker);
     }
 
@@ -116,13 +133,22 @@ public final class Backups implements AutoCloseable {
         this.host = host;
         this.worker = worker;
         this.intervalNanos = TimeUnit.HOURS.toNanos(settings.intervalHours());
-        long nowNanos = host.nanoTime().getAsLong();
-        long ageNanos = settings.isScheduled() ? ageOfNewestNanos() : 0;
-        lastNanos = nowNanos - Math.max(0, ageNanos);
-        dueNanos = ageNanos < 0 ? nowNanos : lastNanos + intervalNanos;
+        this.listing = new BackupListing(folder, host);
+        lastNanos = host.nanoTime().getAsLong();
         if (settings.isScheduled()) {
-            checkFolder(nowNanos);
+            worker.execute(this::resumeSchedule);
         }
+    }
+
+    private void resumeSchedule() {
+        long ageNanos = ageOfNewestNanos();
+        long nowNanos = host.nanoTime().getAsLong();
+        if (ageNanos >= 0) {
+            lastNanos = nowNanos - ageNanos;
+        }
+        dueNanos = ageNanos < 0 ? nowNanos : lastNanos + intervalNanos;
+        checkFolder(nowNanos);
+        hasSchedule = true;
     }
 
     /** Warns while the server starts, when an operator still reads its messages. */
@@ -152,7 +178,7 @@ public final class Backups implements AutoCloseable {
 
     /** Starts a backup if one is due. Returns at once. */
     public void runIfDue() {
-        boolean isDue = settings.isScheduled() && host.nanoTime().getAsLong() - dueNanos >= 0;
+        boolean isDue = hasSchedule && host.nanoTime().getAsLong() - dueNanos >= 0;
         if (isDue && host.serves().getAsBoolean()) {
             begin(Series.MAIN);
         }
@@ -193,9 +219,19 @@ public final class Backups implements AutoCloseable {
         return folder.path();
     }
 
-    /** Returns the backups of this server, the newest first. */
+    /** Returns the backups of this server, the newest first. Waits for at most 10 s, and then fails until the directory answers. */
     public List<SavedBackup> saved() throws IOException {
-        return folder.saved();
+        return listing.current();
+    }
+
+    /** Returns the state of the directory for statistics, without waiting for one that hangs. */
+    public Directory directory() {
+        return listing.recent();
+    }
+
+    /** Returns the size of this server's backups when they were last listed. Does not wait. */
+    public long bytes() {
+        return listing.bytes();
     }
 
     private void run(Series series, CompletableFuture<Saved> outcome) {

@@ -414,6 +414,20 @@ class HealthCheckTest {
         assertThat(health.problems()).extracting(Problem::kind).containsExactly(kinds.split(" "));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "backup_hangs, warning, backup-hangs",
+        "quota_reached, healthy, quota-reached",
+        "writers_slowed, healthy, flooding"
+    })
+    void aShareThatHangsIsAWarningButATenantCausesOnlyNotices(String flag, String status, String kind) {
+        Health health =
+                check(List.of(server(1, "leader", Map.of("condition." + flag, "1"))), EnsembleFormat.CURRENT, NOW);
+
+        assertThat(health.status()).isEqualTo(status);
+        assertThat(health.problems()).extracting(Problem::kind).containsExactly(kind);
+    }
+
     private static Health admitted(Member third, AdmissionCheck admission) {
         return HealthCheck.of(
                 List.of(server(1, "leader", Map.of()), server(2, "follower", Map.of()), third),

@@ -7,6 +7,7 @@ import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -50,6 +51,21 @@ class MetricsPageTest {
             }
         }
         assertThat(lines).contains("# HELP znode_count Znodes in the tree.");
+    }
+
+    @Test
+    void problemsWithTheSameLabelsShareASample() {
+        MetricsPage.Finding disk = new MetricsPage.Finding("warning", "disk-full", OptionalInt.of(2));
+        MetricsPage page = new MetricsPage(false);
+        page.serve(server, statistics);
+        page.reportHealth(() -> List.of(disk, new MetricsPage.Finding("notice", "limited", OptionalInt.empty()), disk));
+
+        assertThat(page.page("/metrics", Map.of()).text().lines())
+                .filteredOn(line -> line.startsWith("health_problems"))
+                .containsExactly(
+                        "health_problems 0",
+                        "health_problems{kind=\"disk-full\",server=\"2\",severity=\"warning\"} 2",
+                        "health_problems{kind=\"limited\",severity=\"notice\"} 1");
     }
 
     @Test

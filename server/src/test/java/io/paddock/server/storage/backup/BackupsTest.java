@@ -1,6 +1,7 @@
 package io.paddock.server.storage.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.acl.Acl;
 import io.paddock.server.config.BackupSettings;
@@ -16,8 +17,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.AbstractList;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,11 +43,17 @@ final class BackupsTest {
 
     private long freeBytes = FREE_BYTES;
 
-    /** Runs tasks in the caller's thread. */
+    /** Has no thread of its own. */
     private static final class DirectWorker extends AbstractExecutorService {
+        private final Executor runner;
+
+        DirectWorker(Executor runner) {
+            this.runner = runner;
+        }
+
         @Override
         public void execute(Runnable task) {
-            task.run();
+            runner.execute(task);
         }
 
         @Override
@@ -95,10 +105,11 @@ final class BackupsTest {
                 () -> isServing,
                 () -> Instant.ofEpochSecond(seconds),
                 () -> TimeUnit.SECONDS.toNanos(seconds),
-                folder -> freeBytes -= usedEachTime);
+                folder -> freeBytes -= usedEachTime,
+                Runnable::run);
         BackupSettings settings = new BackupSettings(data.resolve("backups"), 24, kept);
         BackupFolder folder = new BackupFolder(settings.folder(), 1);
-        return new Backups(settings, folder, Tree::new, "1.2", host, new DirectWorker());
+        return new Backups(settings, folder, Tree::new, "1.2", host, new DirectWorker(Runnable::run));
     }
 
     private List<String> files() {
@@ -107,6 +118,38 @@ final class BackupsTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Test
+    void aDirectoryThatHangsDelaysNobodyAndIsUsedAgainWhenItAnswers() throws IOException {
+        // Each thread that touches the directory stays here until the test runs its task.
+        Queue<Runnable> stuck = new ArrayDeque<>();
+        Backups.Host host = new Backups.Host(
+                () -> true,
+                () -> Instant.ofEpochSecond(seconds),
+                () -> TimeUnit.SECONDS.toNanos(seconds),
+                folder -> FREE_BYTES,
+                stuck::add);
+        BackupSettings settings = new BackupSettings(data.resolve("backups"), 24, 1);
+        Backups backups = new Backups(
+                settings, new BackupFolder(settings.folder(), 1), Tree::new, "1.2", host, new DirectWorker(stuck::add));
+
+        backups.runIfDue();
+        assertThat(backups.directory().hangs()).isFalse();
+        seconds += 10;
+
+        assertThat(backups.directory().hangs()).isTrue();
+        assertThatThrownBy(backups::saved).hasMessageEndingWith("has not answered for 10 s");
+        assertThat(settings.folder()).doesNotExist();
+        assertThat(stuck).as("the schedule and one listing").hasSize(2);
+
+        stuck.remove().run();
+        stuck.remove().run();
+        backups.runIfDue();
+        stuck.remove().run();
+
+        assertThat(files()).hasSize(1);
+        assertThat(backups.directory().hangs()).isFalse();
     }
 
     @Test

@@ -39,6 +39,8 @@ final class ProgramWatch {
     private final long timeoutMs;
     private final WatchScan scan;
     private final PendingChange changes;
+    private final Trouble rejection = new Trouble();
+    private final Trouble refusal = new Trouble();
     private Optional<ZooKeeper> watching = Optional.empty();
 
     /** The client of the last complete check. */
@@ -46,7 +48,6 @@ final class ProgramWatch {
 
     private boolean hasBegun;
     private boolean isOutageReported;
-    private OptionalLong rejectedSinceNanos = OptionalLong.empty();
     private long checkAtNanos = System.nanoTime();
     private long runsLeft;
     private int lastStatus;
@@ -135,6 +136,10 @@ final class ProgramWatch {
         if (!hasBegun || !isPassing || isRejectedForGood()) {
             throw failure;
         }
+        if (isSessionRefusedForGood()) {
+            throw ShellFailure.noConnection("The servers accept new sessions, but not that of this watch, as happens"
+                    + " when their data has been replaced; start the watch again");
+        }
         if (!isOutageReported) {
             call.output().remark(failure.getMessage() + "; still trying");
             isOutageReported = true;
@@ -145,14 +150,15 @@ final class ProgramWatch {
 
     /** A server that stops during a handshake seems to reject the certificate too, but not for a session timeout. */
     private boolean isRejectedForGood() {
-        if (!call.session().isRejected()) {
-            rejectedSinceNanos = OptionalLong.empty();
-            return false;
-        }
-        long sinceNanos = rejectedSinceNanos.orElseGet(System::nanoTime);
-        rejectedSinceNanos = OptionalLong.of(sinceNanos);
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos)
-                >= call.session().timeoutMs();
+        return rejection.lasts(call.session().isRejected(), call.session().timeoutMs());
+    }
+
+    /**
+     * A server refuses a client that has seen a newer zxid than its own, and the client then tries without end. A server
+     * that only lags catches up within a session timeout.
+     */
+    private boolean isSessionRefusedForGood() throws InterruptedException {
+        return refusal.lasts(call.session().isAloneRefused(), call.session().timeoutMs());
     }
 
     private void check() throws KeeperException, InterruptedException {
@@ -182,7 +188,8 @@ final class ProgramWatch {
         }
         hasBegun = true;
         isOutageReported = false;
-        rejectedSinceNanos = OptionalLong.empty();
+        rejection.end();
+        refusal.end();
         checkAtNanos = System.nanoTime()
                 + TimeUnit.MILLISECONDS.toNanos(zooKeeper.getSessionTimeout()) / CHECKS_PER_SESSION_TIMEOUT;
     }
@@ -229,8 +236,33 @@ final class ProgramWatch {
             }
             return status.orElse(ExitStatus.REFUSED.code());
         } catch (IOException e) {
-            call.output().remark(ProgramRun.failureToStart(program.get(0), e));
+            String failure = ProgramRun.failureToStart(program.get(0), e);
+            if (!ProgramRun.canStartAny()) {
+                throw ShellFailure.refused(failure + ". This process can start no program at all, as happens after an"
+                        + " update of Java; start the watch again");
+            }
+            call.output().remark(failure);
             return ExitStatus.REFUSED.code();
+        }
+    }
+
+    /** Something that ends the watch only if it does not pass. */
+    private static final class Trouble {
+        private OptionalLong sinceNanos = OptionalLong.empty();
+
+        /** Takes an observation, and returns whether all of them have shown the trouble for this time. */
+        boolean lasts(boolean isPresent, long ms) {
+            if (!isPresent) {
+                end();
+                return false;
+            }
+            long beginNanos = sinceNanos.orElseGet(System::nanoTime);
+            sinceNanos = OptionalLong.of(beginNanos);
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beginNanos) >= ms;
+        }
+
+        void end() {
+            sinceNanos = OptionalLong.empty();
         }
     }
 }
