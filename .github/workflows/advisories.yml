@@ -8,6 +8,7 @@ on:
   schedule:
     - cron: "43 3 * * *"
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -17,8 +18,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -41,17 +42,11 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           check-latest: true
       - name: Compare the bundled Java with the newest update
-        run: |
-          file=dist/src/self-contained/.java-version
-          newest=$(sed -n -E 's/^JAVA_VERSION="([0-9]+(\.[0-9]+){0,2}).*/\1/p' "$JAVA_HOME/release")
-          if [ "$newest" != "$(cat "$file")" ]; then
-            echo "::error file=$file::Java $newest is out. Put it into this file, and release."
-            exit 1
-          fi
+        run: .ci/require-bundled-java

@@ -34,25 +34,27 @@ jobs:
           apt-get -q update
           apt-get -q -y --no-install-recommends install ca-certificates curl git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           # The upgrade tests build earlier releases.
           fetch-depth: 0
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       # The tests of the Helm chart get Kubernetes from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/cache@v4
+      - uses: mamba-org/setup-micromamba@v3
+      - uses: actions/cache@v6
         with:
           path: |
             /root/.m2/repository
             ~/.cache/paddock
-          key: maven-${{ hashFiles('**/pom.xml') }}
+          # It has all versions. The runner evaluates this again after the job, and a pattern would then meet directories
+          # that only root can read.
+          key: maven-${{ hashFiles('pom.xml') }}
           restore-keys: maven-
       - name: Run the check
         shell: bash
@@ -63,9 +65,10 @@ jobs:
           "${words[@]}"
       - name: Keep the test reports and the logs of the servers
         if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
-          name: failure
+          # The nightly run calls this workflow twice, and names must differ within a run.
+          name: failure-${{ contains(inputs.command, '--release') && 'release' || 'check' }}
           path: |
             **/target/surefire-reports
             target/judge/reports

@@ -13,13 +13,16 @@ jobs:
     with:
       command: .ci/run
 
+  advisories:
+    uses: ./.github/workflows/advisories.yml
+
   licence:
     runs-on: ubuntu-latest
     timeout-minutes: 5
     outputs:
       exists: ${{ steps.find.outputs.exists }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
       - name: Look for Paddock's own licence
         id: find
         run: |
@@ -37,12 +40,15 @@ jobs:
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
-          java-version-file: dist/src/self-contained/.java-version
-      - uses: azure/setup-helm@v4
+          # The action cannot select a version with four numbers, so the next step checks what it has installed.
+          java-version: 25
+          check-latest: true
+      - run: .ci/require-bundled-java
+      - uses: azure/setup-helm@v5
       - name: Build the release
         run: dist/release
       - name: Start the archive on this CPU
@@ -54,7 +60,7 @@ jobs:
           bin/shell.sh create /greeting hello
           bin/stop-server.sh
       # Everybody who can read the repository can download an artifact.
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         if: needs.licence.outputs.exists == 'true'
         with:
           name: ${{ matrix.runner }}
@@ -63,14 +69,14 @@ jobs:
           retention-days: 1
 
   publish:
-    needs: [check, licence, build]
+    needs: [check, advisories, licence, build]
     if: needs.licence.outputs.exists == 'true'
     runs-on: ubuntu-latest
     timeout-minutes: 20
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: ubuntu-*
       # The files for all platforms come from x86-64.
