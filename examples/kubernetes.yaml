@@ -75,8 +75,8 @@ spec:
       enableServiceLinks: false
       # As process 1, the start scripts would ignore SIGTERM.
       shareProcessNamespace: true
-      # Longer than paddock.stopWaitSeconds, for which a server keeps running while the quorum needs it.
-      terminationGracePeriodSeconds: 240
+      # A rollout deletes a pod although another one is down. Its server then keeps the quorum until that one is back.
+      terminationGracePeriodSeconds: 2592000
       affinity:
         podAntiAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
@@ -106,6 +106,7 @@ spec:
                 quorumListenOnAllIPs=true
                 paddock.newEnsembleNeedsAll=true
                 paddock.stopWaitSeconds=180
+                paddock.stopKeepsQuorum=true
                 metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
           ports:
             - containerPort: 2181
@@ -120,6 +121,7 @@ spec:
               port: metrics
             periodSeconds: 5
           livenessProbe:
+            terminationGracePeriodSeconds: 240
             httpGet:
               path: /live
               port: metrics

@@ -48,11 +48,12 @@ logLevel: info
 # More lines for zoo.cfg, such as maxSessionTimeout: 60000. See docs/reference/settings.md. They are visible in the pod's specification.
 config:
   tickTime: 2000
-  # Clients behind one proxy or node share an address.
-  maxClientCnxns: 0
+  # Keeps one address from using up the connections. Clients behind one proxy or node share an address.
+  maxClientCnxns: 1000
   4lw.commands.whitelist: srvr,mntr,ruok
 
-# How long a server that is asked to stop keeps running while the quorum needs it.
+# A server that is asked to stop keeps running while the quorum needs it. If all servers stop, it waits this long.
+# With 0, no server waits, and an upgrade can end the quorum.
 stopWaitSeconds: 180
 
 tls:
@@ -122,7 +123,9 @@ service:
   type: ClusterIP
   annotations: {}
 
-# These defaults fulfil the Pod Security Standard "restricted". On OpenShift, set the three ids to null.
+# For OpenShift: leaves runAsUser, runAsGroup and fsGroup out of podSecurityContext.
+platformAssignsIds: false
+# These defaults fulfil the Pod Security Standard "restricted".
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1000

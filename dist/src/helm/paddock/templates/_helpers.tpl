@@ -60,6 +60,9 @@ quorumListenOnAllIPs=true
 paddock.clusterName={{ default (printf "%s.%s" (include "paddock.name" .) .Release.Namespace) .Values.ensembleName }}
 paddock.newEnsembleNeedsAll=true
 paddock.stopWaitSeconds={{ int .Values.stopWaitSeconds }}
+{{- if .Values.stopWaitSeconds }}
+paddock.stopKeepsQuorum=true
+{{- end }}
 metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
 metricsProvider.httpPort=7000
 {{- if include "paddock.hasPlainPort" . }}
@@ -77,7 +80,6 @@ sslQuorum=true
 ssl.quorum.keyStore.location=/conf/keys.pem
 ssl.quorum.trustStore.location=/tls/ca.crt
 ssl.quorum.trustStore.type=PEM
-ssl.quorum.clientHostnameVerification=false
 sslQuorumReloadCertFiles=true
 {{- end }}
 {{- end }}

@@ -8,8 +8,9 @@ metadata:
   labels:
     {{- include "paddock.labels" . | nindent 4 }}
 data:
-  {{- /* Curator connects to the client ports in these lines, which must not take it from TLS to plain text. */}}
+  {{- /* Curator connects to the client ports in these lines, which must take it neither from TLS to plain text, nor from outside the cluster to names that exist only inside. */}}
+  {{- $publishesPort := and (not .Values.tls.secretName) (eq .Values.service.type "ClusterIP") }}
   servers.cfg: |
     {{- range $pod := until (int .Values.replicaCount) }}
-    server.{{ add1 $pod }}={{ $name }}-{{ $pod }}.{{ $name }}-servers.{{ $.Release.Namespace }}.svc.{{ $.Values.clusterDomain }}:2888:3888{{ if not $.Values.tls.secretName }};2181{{ end }}
+    server.{{ add1 $pod }}={{ $name }}-{{ $pod }}.{{ $name }}-servers.{{ $.Release.Namespace }}.svc.{{ $.Values.clusterDomain }}:2888:3888{{ if $publishesPort }};2181{{ end }}
     {{- end }}

@@ -38,9 +38,15 @@ spec:
       enableServiceLinks: false
       # As process 1, the start scripts would ignore SIGTERM.
       shareProcessNamespace: true
-      terminationGracePeriodSeconds: {{ add (int .Values.stopWaitSeconds) 60 }}
+      {{- $stopSeconds := add (int .Values.stopWaitSeconds) 60 }}
+      # A rollout deletes a pod although another one is down. Its server then keeps the quorum until that one is back.
+      terminationGracePeriodSeconds: {{ if .Values.stopWaitSeconds }}{{ max $stopSeconds 2592000 }}{{ else }}{{ $stopSeconds }}{{ end }}
       securityContext:
+        {{- if .Values.platformAssignsIds }}
+        {{- toYaml (omit .Values.podSecurityContext "runAsUser" "runAsGroup" "fsGroup") | nindent 8 }}
+        {{- else }}
         {{- toYaml .Values.podSecurityContext | nindent 8 }}
+        {{- end }}
       {{- with .Values.serviceAccountName }}
       serviceAccountName: {{ . | quote }}
       {{- end }}
@@ -156,6 +162,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 150
+            terminationGracePeriodSeconds: {{ $stopSeconds }}
           livenessProbe:
             httpGet:
               path: /live
@@ -163,6 +170,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+            terminationGracePeriodSeconds: {{ $stopSeconds }}
           readinessProbe:
             httpGet:
               path: /ready

@@ -77,7 +77,9 @@ final class ProfileFile {
 
     /** Returns the profile that {@code paddock init} has put next to the zoo.cfg of this machine's server. */
     static Optional<Section> ofLocalServer(Map<String, String> environment) {
-        Path file = variable(environment, "ZOOCFGDIR").orElse(Path.of("/etc/paddock")).resolve("local.profile");
+        Path file = variable(environment, "ZOOCFGDIR")
+                .orElse(Path.of("/etc/paddock"))
+                .resolve("local.profile");
         return Files.isRegularFile(file) ? Optional.of(new ProfileFile(environment, file).only()) : Optional.empty();
     }
 
@@ -217,7 +219,8 @@ final class ProfileFile {
             Map<String, String> properties = new HashMap<>();
             Map.of("certificate", "zookeeper.ssl.keyStore.", "ca", "zookeeper.ssl.trustStore.")
                     .forEach((key, prefix) -> line(key).ifPresent(line -> {
-                        properties.put(prefix + "location", path(line, line.value()).toString());
+                        properties.put(
+                                prefix + "location", path(line, line.value()).toString());
                         properties.put(prefix + "type", "PEM");
                     }));
             return properties;

@@ -50,7 +50,9 @@ final class ShellOptions {
                     "-server",
                     "--server"),
             CommandOption.value(
-                    "PROFILE", "a section of ~/.config/paddock/profiles, or FILE.profile (default: PADDOCK_PROFILE)", "--profile"),
+                    "PROFILE",
+                    "a section of ~/.config/paddock/profiles, or FILE.profile (default: PADDOCK_PROFILE)",
+                    "--profile"),
             CommandOption.value("COMMANDS", "run these commands, separated by ;", "-c", "--command"),
             CommandOption.value("FILE", "run the commands in this file; - for standard input", "-f", "--file"),
             CommandOption.value("FORMAT", "json or text (default)", "-o", "--output"),
@@ -173,7 +175,8 @@ final class ShellOptions {
                         connectTimeoutMs,
                         parsed.has("-r"),
                         local.map(section -> localProperties(section, given))
-                                .orElseGet(() -> clientProperties(value("--client-configuration").map(Path::of))),
+                                .orElseGet(() -> clientProperties(
+                                        value("--client-configuration").map(Path::of))),
                         value("--auth").map(this::typedCredentials).orElseGet(() -> inheritedCredentials(profile)))
                 .under(profile);
         return parsed.has("--operator") ? LocalOperator.of(settings) : settings;
@@ -326,7 +329,8 @@ final class ShellOptions {
         try {
             String inherited = isSet(SERVERS_VARIABLE)
                     ? variable(SERVERS_VARIABLE)
-                    : ProfileFile.select(environment, variable(Profile.VARIABLE)).servers();
+                    : ProfileFile.select(environment, variable(Profile.VARIABLE))
+                            .servers();
             ShellSession.checkServers(inherited);
             return Profile.shareAServer(inherited, servers);
         } catch (ShellFailure unknownServers) {

@@ -61,7 +61,13 @@ final class EnsembleReader {
                 source.flag("quorumListenOnAllIPs"),
                 dynamicFile.isPresent() ? new MemberFile(source.path(dynamicFile.get()), true) : ownFile(),
                 source.flag("paddock.newEnsembleNeedsAll"),
-                source.number("paddock.stopWaitSeconds"));
+                source.number("paddock.stopWaitSeconds"),
+                source.flag("paddock.stopKeepsQuorum"));
+        if (settings.stopKeepsQuorum() && settings.stopWaitSeconds() == 0) {
+            source.warn(
+                    source.find("paddock.stopKeepsQuorum").orElseThrow(),
+                    "has no effect: paddock.stopWaitSeconds is 0");
+        }
         check(settings, number.isPresent());
         return settings;
     }
@@ -83,7 +89,8 @@ final class EnsembleReader {
     private ConfigException noMember(EnsembleSettings settings) {
         List<Integer> ids = settings.members().stream().map(EnsembleMember::id).toList();
         return source.find(SERVER_ID)
-                .map(setting -> SettingSource.wrong(setting, "expected one of " + ids + ", the servers of the ensemble,"))
+                .map(setting ->
+                        SettingSource.wrong(setting, "expected one of " + ids + ", the servers of the ensemble,"))
                 .orElseGet(() -> myid.stranger(settings.serverId(), ids));
     }
 

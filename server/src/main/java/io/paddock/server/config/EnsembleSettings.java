@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param memberFile where {@code members} come from
  * @param foundsWithAll {@code paddock.newEnsembleNeedsAll}: a new ensemble begins only when all listed servers answer
  * @param stopWaitSeconds {@code paddock.stopWaitSeconds}: how long a stop may wait for a majority without this server
+ * @param stopKeepsQuorum {@code paddock.stopKeepsQuorum}: that time counts only while no other voter serves and stays
  */
 public record EnsembleSettings(
         String clusterName,
@@ -37,7 +38,8 @@ public record EnsembleSettings(
         boolean quorumListenOnAllIps,
         MemberFile memberFile,
         boolean foundsWithAll,
-        int stopWaitSeconds) {
+        int stopWaitSeconds,
+        boolean stopKeepsQuorum) {
 
     /** The id of a standalone server without one. */
     public static final int NO_ID = -1;
@@ -71,7 +73,8 @@ public record EnsembleSettings(
                 quorumListenOnAllIps,
                 memberFile,
                 foundsWithAll,
-                stopWaitSeconds);
+                stopWaitSeconds,
+                stopKeepsQuorum);
     }
 
     /** Returns the member with this id. */

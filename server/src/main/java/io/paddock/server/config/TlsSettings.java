@@ -103,7 +103,16 @@ public record TlsSettings(
     /** Returns a copy with other keys and certificates. */
     public TlsSettings withStores(KeyStoreSettings keys, KeyStoreSettings trusted, List<TlsSettings> like) {
         return new TlsSettings(
-                keys, trusted, protocols, ciphers, clientAuth, verifiesHostnames, clientHost, followsFiles, revocation, like);
+                keys,
+                trusted,
+                protocols,
+                ciphers,
+                clientAuth,
+                verifiesHostnames,
+                clientHost,
+                followsFiles,
+                revocation,
+                like);
     }
 
     /**

@@ -107,7 +107,7 @@ public final class EnsembleDuties {
         this.listedFile = membership.listedFile();
         this.dynamicFile = new DynamicFile(settings, config, addresses);
         this.moves = new MemberMoves(addresses, config, mirror, worker);
-        this.stopWait = new StopWait(self, settings.stopWaitSeconds(), raft, leadership, peers);
+        this.stopWait = new StopWait(self, settings, raft, leadership, peers);
         this.isDue = replication.idleness().slowedTo(IDLE_PERIOD);
         this.formats = new FormatAgreement(
                 self,
@@ -150,7 +150,7 @@ public final class EnsembleDuties {
         }
     }
 
-    /** Waits until the ensemble can spare this server, for {@code paddock.stopWaitSeconds} at most. The thread that stops it. */
+    /** Waits until the ensemble can spare this server, or {@code paddock.stopWaitSeconds} ends the wait. The thread that stops it. */
     public void awaitStop() throws InterruptedException {
         stopWait.await();
     }

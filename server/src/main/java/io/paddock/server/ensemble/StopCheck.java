@@ -60,6 +60,14 @@ record StopCheck(int self, Map<Integer, PeerStatus> others) {
                         .thenComparing(Comparator.naturalOrder()));
     }
 
+    /** Returns whether another voter serves and has not been asked to stop, so that the ensemble is meant to go on. */
+    boolean hasStayingVoter(Voters voters) {
+        return others.entrySet().stream()
+                .filter(other -> other.getKey() != self && voters.ids().contains(other.getKey()))
+                .map(Map.Entry::getValue)
+                .anyMatch(status -> status.isReady() && status.intent() == Presence.Intent.STAYING);
+    }
+
     private boolean remains(int server, long term) {
         PeerStatus status = others.get(server);
         return status != null

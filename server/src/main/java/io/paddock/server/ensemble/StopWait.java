@@ -3,6 +3,7 @@ package io.paddock.server.ensemble;
 import io.paddock.quorum.Voters;
 import io.paddock.raft.RaftMember;
 import io.paddock.raft.RaftNode;
+import io.paddock.server.config.EnsembleSettings;
 import io.paddock.server.ensemble.peer.PeerChannel;
 import io.paddock.server.ensemble.peer.PeerStatuses;
 import io.paddock.server.ensemble.protocol.Presence.Intent;
@@ -32,14 +33,16 @@ final class StopWait {
 
     private final int self;
     private final int waitSeconds;
+    private final boolean keepsQuorum;
     private final RaftNode raft;
     private final Leadership leadership;
     private final PeerChannel peers;
     private volatile Intent intent = Intent.STAYING;
 
-    StopWait(int self, int waitSeconds, RaftNode raft, Leadership leadership, PeerChannel peers) {
+    StopWait(int self, EnsembleSettings settings, RaftNode raft, Leadership leadership, PeerChannel peers) {
         this.self = self;
-        this.waitSeconds = waitSeconds;
+        this.waitSeconds = settings.stopWaitSeconds();
+        this.keepsQuorum = settings.stopKeepsQuorum();
         this.raft = raft;
         this.leadership = leadership;
         this.peers = peers;
@@ -53,13 +56,17 @@ final class StopWait {
     /** Returns when this server may stop, or has waited for as long as it may. */
     void await() throws InterruptedException {
         long beginNanos = System.nanoTime();
+        long countsFromNanos = beginNanos;
         String logged = "";
         intent = Intent.WAITING;
         raft.dropPriority();
         Optional<String> obstacle = waitSeconds == 0 ? Optional.empty() : tryToLeave();
         while (obstacle.isPresent()) {
+            if (keepsQuorum && ask(peers.others()).hasStayingVoter(RaftMember.votes(raft.members()))) {
+                countsFromNanos = System.nanoTime();
+            }
             long waitedNanos = System.nanoTime() - beginNanos;
-            if (waitedNanos >= TimeUnit.SECONDS.toNanos(waitSeconds)) {
+            if (System.nanoTime() - countsFromNanos >= TimeUnit.SECONDS.toNanos(waitSeconds)) {
                 LOG.warn(
                         "this server stops although the ensemble may lose its quorum, because it has waited for {} s: {}",
                         waitSeconds,
@@ -68,7 +75,8 @@ final class StopWait {
             }
             if (waitedNanos >= QUIET_NANOS && !obstacle.get().equals(logged)) {
                 logged = obstacle.get();
-                LOG.info("this server delays its stop for up to {} s to keep the quorum: {}", waitSeconds, logged);
+                String time = keepsQuorum ? "while other voters stay," : "for up to " + waitSeconds + " s";
+                LOG.info("this server delays its stop {} to keep the quorum: {}", time, logged);
             }
             TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextLong(PAUSE_MS_MIN, PAUSE_MS_MAX));
             obstacle = tryToLeave();

@@ -114,8 +114,9 @@ public final class HealthMonitor {
         boolean isOld = System.nanoTime() - checked.endNanos() > CHECK_AGE_MAX.toNanos();
         return (isOld ? List.of(UNCHECKED) : checked.problems())
                 .stream()
-                .map(problem -> new MetricsPage.Finding(problem.severity().word(), problem.kind(), problem.server()))
-                .toList();
+                        .map(problem ->
+                                new MetricsPage.Finding(problem.severity().word(), problem.kind(), problem.server()))
+                        .toList();
     }
 
     private synchronized List<Dated> dated(List<Problem> problems) {

@@ -212,7 +212,8 @@ final class ServerCheck {
             add(
                     Severity.WARNING,
                     "backup-hangs",
-                    "The backup directory of server " + server.id() + " does not answer, so the server saves no backups.",
+                    "The backup directory of server " + server.id()
+                            + " does not answer, so the server saves no backups.",
                     "Repair the share or the disk of `paddock.backupDir`. Backups then resume by themselves.");
         } else if (stats.get(Stat.BACKUP_FAILED).orElse(0) != 0) {
             add(

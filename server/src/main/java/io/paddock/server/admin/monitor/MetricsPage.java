@@ -31,7 +31,10 @@ public final class MetricsPage {
     public void serve(ServerStatus status, ServerStatistics statistics) {
         long startNanos = System.nanoTime();
         page = () -> new Page(
-                200, CONTENT_TYPE, PrometheusText.of(status, statistics, System.nanoTime() - startNanos, includesJvm) + PrometheusText.ofHealth(health.get()));
+                200,
+                CONTENT_TYPE,
+                PrometheusText.of(status, statistics, System.nanoTime() - startNanos, includesJvm)
+                        + PrometheusText.ofHealth(health.get()));
     }
 
     /** Sets the source of the ensemble's problems, which must not wait. */

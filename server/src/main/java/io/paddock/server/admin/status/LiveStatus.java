@@ -311,7 +311,8 @@ public final class LiveStatus implements ServerStatus {
         /** A walk reads the attributes of each entry, and would wait for a share that is mounted for the backups. */
         private void add(Path path) throws IOException {
             Path place = path.toAbsolutePath().normalize();
-            if (!backupDir.startsWith(place) || backupDir.equals(data.root().toAbsolutePath().normalize())) {
+            if (!backupDir.startsWith(place)
+                    || backupDir.equals(data.root().toAbsolutePath().normalize())) {
                 Files.walkFileTree(path, this);
             } else if (backupDir.equals(place)) {
                 bytes += backups.bytes();

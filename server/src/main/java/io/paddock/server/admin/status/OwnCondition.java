@@ -132,7 +132,9 @@ public final class OwnCondition {
                 .ifPresent(newest -> found.put(
                         Stat.BACKUP_AGE_SECONDS,
                         Duration.between(newest.time(), Instant.now()).toSeconds()));
-        found.put(Stat.BACKUP_FAILED, directory.isUnreadable() || !backups.lastFailure().isEmpty() ? 1L : 0L);
+        found.put(
+                Stat.BACKUP_FAILED,
+                directory.isUnreadable() || !backups.lastFailure().isEmpty() ? 1L : 0L);
         found.put(Stat.BACKUP_HANGS, directory.hangs() ? 1L : 0L);
         found.put(Stat.BACKUP_OVERDUE_SECONDS, Math.max(0, backups.ageSeconds() - backups.intervalSeconds()));
     }

@@ -66,7 +66,8 @@ final class BackupListing {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        return new Backups.Directory(last, isUnreadable, !running.result().isDone() && leftNanos(running, ANSWER_MAX) <= 0);
+        return new Backups.Directory(
+                last, isUnreadable, !running.result().isDone() && leftNanos(running, ANSWER_MAX) <= 0);
     }
 
     /** Returns the size of the backups at the last listing. Does not wait. */

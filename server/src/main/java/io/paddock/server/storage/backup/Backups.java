@@ -59,7 +59,12 @@ public final class Backups implements AutoCloseable {
      * @param freeBytes the free space of the disk with this folder
      * @param listing the thread that lists the directory
      */
-    record Host(BooleanSupplier serves, InstantSource time, LongSupplier nanoTime, ToLongFunction<Path> freeBytes, Executor listing) {}
+    record Host(
+            BooleanSupplier serves,
+            InstantSource time,
+            LongSupplier nanoTime,
+            ToLongFunction<Path> freeBytes,
+            Executor listing) {}
 
     /**
      * What is known of the directory.

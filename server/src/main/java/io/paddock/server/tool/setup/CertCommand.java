@@ -47,7 +47,8 @@ public final class CertCommand {
         }
     }
 
-    private void issue(String name) throws ConfigException, IOException, GeneralSecurityException, InterruptedException {
+    private void issue(String name)
+            throws ConfigException, IOException, GeneralSecurityException, InterruptedException {
         if (!CLIENT_NAME.matcher(name).matches()) {
             throw new ConfigException("'" + name + "' is not a name for a client: use up to 64 letters, digits and"
                     + " . _ - @, and begin with a letter or digit.");
@@ -64,7 +65,7 @@ public final class CertCommand {
                     It gets no znode before it has a grant: docs/operate/tenants.md. The servers are %4$s.
                       Java      client.properties, with client.pem and server-ca.pem
                       kazoo     use_ssl=True, ca="server-ca.pem", certfile="client.crt", keyfile="client.key"
-                      C         zookeeper_init_ssl with "server-ca.pem,client.crt,client.key,"
+                      C         zookeeper_init_ssl with "server-ca.pem,client.crt,client.key,none"
                       browser   client.p12, with the password in client.p12.password
                       shell     --profile %1$s/%2$s.profile\
                     """.formatted(target, name, key.lastDay(), members.addresses(Members.CLIENT_PORT)));
@@ -79,8 +80,8 @@ public final class CertCommand {
         List<Path> clients = chosen(setup.clients(), names);
         for (String name : names) {
             if (Stream.concat(servers.stream(), clients.stream()).noneMatch(one -> isNamed(one, name))) {
-                throw new ConfigException("Neither " + setup.servers() + " nor " + setup.clients() + " has a directory '"
-                        + name + "', and nothing was changed.");
+                throw new ConfigException("Neither " + setup.servers() + " nor " + setup.clients()
+                        + " has a directory '" + name + "', and nothing was changed.");
             }
         }
         for (Path server : servers) {

@@ -25,7 +25,8 @@ record CertificateAuthority(CertifiedKey own, Keytool keytool) {
     /** Its name has a random part, so that a trust store or a browser can tell the CAs of two ensembles apart. */
     static CertificateAuthority create(String kind, Keytool keytool)
             throws IOException, GeneralSecurityException, InterruptedException {
-        String subject = "CN=Paddock " + kind + " CA " + UUID.randomUUID().toString().substring(0, ID_LENGTH);
+        String subject =
+                "CN=Paddock " + kind + " CA " + UUID.randomUUID().toString().substring(0, ID_LENGTH);
         List<String> extensions = List.of("BC:critical=ca:true,pathlen:0", "KU:critical=keyCertSign,cRLSign");
         return new CertificateAuthority(keytool.generate(subject, OWN_DAYS, extensions, Optional.empty()), keytool);
     }
@@ -56,7 +57,8 @@ record CertificateAuthority(CertifiedKey own, Keytool keytool) {
 
     private CertifiedKey issue(String subject, int days, List<String> purposes)
             throws IOException, GeneralSecurityException, InterruptedException, ConfigException {
-        long daysLeft = Duration.between(Instant.now(), own.certificate().getNotAfter().toInstant())
+        long daysLeft = Duration.between(
+                        Instant.now(), own.certificate().getNotAfter().toInstant())
                 .toDays();
         if (days > daysLeft) {
             throw new ConfigException("The certificate would outlast its CA, which ends on " + own.lastDay()

@@ -32,8 +32,8 @@ record CertifiedKey(PrivateKey key, X509Certificate certificate) {
     }
 
     static CertifiedKey in(KeyStore store, String alias, String password) throws GeneralSecurityException {
-        return new CertifiedKey(
-                (PrivateKey) store.getKey(alias, password.toCharArray()), (X509Certificate) store.getCertificate(alias));
+        return new CertifiedKey((PrivateKey) store.getKey(alias, password.toCharArray()), (X509Certificate)
+                store.getCertificate(alias));
     }
 
     String keyPem() {

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 record Host(String name, boolean isAddress) {
     private static final String LABEL = "[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?";
     private static final Pattern NAME = Pattern.compile(LABEL + "(?:\\." + LABEL + ")*");
-    private static final Pattern ADDRESS = Pattern.compile("\\d+(?:\\.\\d+){3}|[\\[\\]0-9a-f.]*(?::[\\[\\]0-9a-f.]*){2,}");
+    private static final Pattern ADDRESS =
+            Pattern.compile("\\d+(?:\\.\\d+){3}|[\\[\\]0-9a-f.]*(?::[\\[\\]0-9a-f.]*){2,}");
     private static final int NAME_LENGTH_MAX = 253;
 
     /** Parses a word of the command line, without a look-up: the name may exist only in the servers' network. */

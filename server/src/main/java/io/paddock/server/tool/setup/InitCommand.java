@@ -85,7 +85,11 @@ public final class InitCommand {
                 2. On each host: systemctl enable --now paddock, or: paddock server --daemon %2$s/zoo.cfg
                 3. When all run: %3$s shell --profile %1$s/clients/operator/operator.profile health
                 The console is at https://%4$s/, for a browser with %1$s/clients/operator/client.p12.\
-                """.formatted(root, configDir, paddock, members.hosts().firstEntry().getValue().withPort(8080)));
+                """.formatted(
+                        root,
+                        configDir,
+                        paddock,
+                        members.hosts().firstEntry().getValue().withPort(8080)));
     }
 
     private void add(Host host) throws ConfigException, IOException, GeneralSecurityException, InterruptedException {
@@ -104,7 +108,8 @@ public final class InitCommand {
                 .filter(ServerFiles::exist)
                 .toList();
         if (others.isEmpty()) {
-            throw new ConfigException(setup.root() + " has the directory of no listed server: copy one back from its host.");
+            throw new ConfigException(
+                    setup.root() + " has the directory of no listed server: copy one back from its host.");
         }
         try (NewDirectory directory = new NewDirectory(setup.server(host), "Delete it if that server does not run.")) {
             ServerFiles files = new ServerFiles(setup, directory.path());
@@ -127,7 +132,10 @@ public final class InitCommand {
 
     private List<Host> aliases() throws ConfigException {
         List<Host> aliases = new ArrayList<>();
-        for (String word : arguments.option(ALIASES).map(all -> List.of(all.split(",", -1))).orElse(List.of())) {
+        for (String word : arguments
+                .option(ALIASES)
+                .map(all -> List.of(all.split(",", -1)))
+                .orElse(List.of())) {
             aliases.add(Host.parse(word));
         }
         return aliases;

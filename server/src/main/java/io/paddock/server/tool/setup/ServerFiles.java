@@ -103,8 +103,14 @@ record ServerFiles(Setup setup, Path directory) {
         List<Host> names = new ArrayList<>(hosts);
         names.addAll(LOOPBACK);
         // The name of a client has no spaces, so no client can get these subjects.
-        write(KEY, setup.serverCa().issueForServer("CN=server " + id, names, days).pem());
-        write(LOCAL_KEY, setup.clientCa().issueForClient("CN=shell on server " + id, days).pem());
+        write(
+                KEY,
+                setup.serverCa().issueForServer("CN=server " + id, names, days).pem());
+        write(
+                LOCAL_KEY,
+                setup.clientCa()
+                        .issueForClient("CN=shell on server " + id, days)
+                        .pem());
         write(Setup.SERVER_CA, setup.serverCa().own().certificatePem());
         write(Setup.CLIENT_CA, setup.clientCa().own().certificatePem());
         write(CONFIG, ID_LINE.matcher(template.config()).replaceAll("paddock.serverId=" + id));

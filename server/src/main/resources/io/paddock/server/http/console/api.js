@@ -4,6 +4,8 @@ import {encoded} from './paths.js';
 
 /** Until the user logs in, requests come from a user who has no more permissions than anyone. */
 const GUEST = 'guest:';
+/** Requests without a password have only the identity in the browser's certificate. */
+const CERTIFICATE = '';
 const TIMEOUT_MS = 20_000;
 const PAUSE_MS_MIN = 500;
 const PAUSE_MS_MAX = 5000;
@@ -20,15 +22,36 @@ export const login = new EventTarget();
 
 /** Sets the user of all later requests. Without arguments, the user logs out. */
 export function logIn(user, password, rights = {}) {
+  use(user ? `${user}:${password}` : GUEST, rights);
+}
+
+/** Logs in with the browser's certificate, if the server has asked for one and accepts it as a user. */
+export async function logInByCertificate() {
+  try {
+    const rights = await send('GET', 'login', {as: CERTIFICATE});
+    if (credentials === GUEST) {
+      use(CERTIFICATE, rights);
+    }
+  } catch (failure) {
+    if (failure.status !== 401) {
+      throw failure;
+    }
+  }
+}
+
+function use(next, rights) {
   loginEnding.abort();
   loginEnding = new AbortController();
   granted = rights;
-  credentials = user ? `${user}:${password}` : GUEST;
+  credentials = next;
   login.dispatchEvent(new Event('change'));
 }
 
 /** Returns the name of the user, or an empty text. */
 export function user() {
+  if (credentials === CERTIFICATE) {
+    return 'certificate';
+  }
   return credentials === GUEST ? '' : credentials.slice(0, credentials.indexOf(':'));
 }
 
@@ -74,7 +97,7 @@ async function send(method, path, {body, json, headers = {}, signal, as = creden
       cache: 'no-store',
       signal: AbortSignal.any(signals),
       headers: {
-        Authorization: authorization(as),
+        ...(as === CERTIFICATE ? {} : {Authorization: authorization(as)}),
         'X-Requested-With': 'Paddock console',
         ...((body ?? json) === undefined ? {} : {'Content-Type': type}),
         ...headers,

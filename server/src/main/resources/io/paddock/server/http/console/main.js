@@ -1,4 +1,4 @@
-import {login} from './api.js';
+import {logInByCertificate, login} from './api.js';
 import {notify} from './dialog.js';
 import {messageOf} from './failure.js';
 import {followHealth} from './health.js';
@@ -61,3 +61,6 @@ login.addEventListener('change', () => {
   route();
 });
 route();
+if (location.protocol === 'https:') {
+  logInByCertificate().catch(failure => notify(messageOf(failure)));
+}

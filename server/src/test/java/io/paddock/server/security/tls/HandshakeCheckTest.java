@@ -100,6 +100,7 @@ class HandshakeCheckTest {
                 true,
                 TlsSettings.ClientHost.ANY,
                 false,
-                TlsSettings.Revocation.UNASKED, List.of());
+                TlsSettings.Revocation.UNASKED,
+                List.of());
     }
 }

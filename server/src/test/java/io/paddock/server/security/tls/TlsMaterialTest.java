@@ -34,7 +34,8 @@ class TlsMaterialTest {
                 true,
                 TlsSettings.ClientHost.ANY,
                 false,
-                Revocation.UNASKED, List.of());
+                Revocation.UNASKED,
+                List.of());
 
         assertThatThrownBy(() -> TlsMaterial.load(settings))
                 .isInstanceOf(IOException.class)
@@ -54,7 +55,8 @@ class TlsMaterialTest {
                 true,
                 TlsSettings.ClientHost.ANY,
                 false,
-                Revocation.UNASKED, List.of());
+                Revocation.UNASKED,
+                List.of());
 
         try (LogRecorder log = LogRecorder.of(TlsMaterial.class)) {
             TlsMaterial.load(settings);

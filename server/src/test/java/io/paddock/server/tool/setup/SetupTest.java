@@ -69,10 +69,19 @@ final class SetupTest {
     }
 
     @Test
+    void theManualShowsTheFinishedFiles() throws IOException {
+        var usual = ServerFiles.Template.of("/etc/paddock", "/var/lib/paddock", "/var/lib/paddock/backups");
+
+        assertThat(Files.readString(Path.of("..", "docs/operate/security.md")))
+                .contains(usual.config().replaceFirst("(?s).*paddock.serverId=0", "paddock.serverId=1"), usual.rules());
+    }
+
+    @Test
     @Tag("long")
     void theFilesStayPrivateAndValidThroughEachCommand() throws Exception {
         Path first = root().resolve("servers/zk1.example.org");
-        run("init zk1.example.org --aliases zk.example.org --config-dir " + first + " --data-dir " + directory + "/data");
+        run("init zk1.example.org --aliases zk.example.org --config-dir " + first + " --data-dir " + directory
+                + "/data");
         X509Certificate before = CertifiedKey.read(first.resolve("server.pem")).certificate();
         Files.writeString(first.resolve("zoo.cfg"), Files.readString(first.resolve("zoo.cfg")) + "maxClientCnxns=7\n");
 
@@ -82,7 +91,9 @@ final class SetupTest {
         run("cert renew zk1.example.org shop --days 400");
 
         X509Certificate after = CertifiedKey.read(first.resolve("server.pem")).certificate();
-        assertThat(after.getSubjectAlternativeNames()).hasSize(4).containsExactlyElementsOf(before.getSubjectAlternativeNames());
+        assertThat(after.getSubjectAlternativeNames())
+                .hasSize(4)
+                .containsExactlyElementsOf(before.getSubjectAlternativeNames());
         assertThat(after.getPublicKey()).isNotEqualTo(before.getPublicKey());
         assertThat(after.getNotAfter()).isAfter(before.getNotAfter());
         assertThat(root().resolve("servers/fd00-0-0-0-0-0-0-2/zoo.cfg"))
@@ -99,7 +110,9 @@ final class SetupTest {
 
     private static void assertServerAccepts(Path server) throws Exception {
         ParsedConfig parsed = ConfigLoader.load(new String[] {server.toString()}, new Properties());
-        assertThat(parsed.notices()).filteredOn(notice -> notice.level() == Notice.Level.WARNING).isEmpty();
+        assertThat(parsed.notices())
+                .filteredOn(notice -> notice.level() == Notice.Level.WARNING)
+                .isEmpty();
         assertThat(parsed.config().ensemble().members()).hasSize(3);
         TlsMaterial peers = TlsMaterial.load(parsed.config().peerTls().tls());
         peers.requireMutualTrust();
@@ -108,7 +121,8 @@ final class SetupTest {
 
     private static void assertFormsAgree(Path client) throws Exception {
         CertifiedKey key = CertifiedKey.read(client.resolve("client.pem"));
-        String password = Files.readString(client.resolve("client.p12.password")).strip();
+        String password =
+                Files.readString(client.resolve("client.p12.password")).strip();
         KeyStore store = KeyStore.getInstance(client.resolve("client.p12").toFile(), password.toCharArray());
         assertThat(CertifiedKey.in(store, "shop", password)).isEqualTo(key).hasToString("CN=shop");
         assertThat(Files.readString(client.resolve("client.key")) + Files.readString(client.resolve("client.crt")))
@@ -118,10 +132,13 @@ final class SetupTest {
     private void assertKeysArePrivate() throws Exception {
         Setup setup = Setup.open(root());
         for (Path file : files()) {
-            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                    .isEqualTo("rw-------");
             if (!file.startsWith(root().resolve("ca"))) {
                 assertThat(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1))
-                        .doesNotContain(setup.serverCa().own().keyPem(), setup.clientCa().own().keyPem());
+                        .doesNotContain(
+                                setup.serverCa().own().keyPem(),
+                                setup.clientCa().own().keyPem());
             }
         }
         assertThat(files()).noneMatch(file -> file.toString().endsWith(".jks"));

@@ -418,7 +418,8 @@ final class AdminServerTest {
                                 () -> !prometheus.query(comparing).isEmpty());
             }
             assertThat(prometheus.query("paddock:up")).hasSameSizeAs(METRICS_PORTS);
-            assertThat(prometheus.query("ALERTS{alertstate='firing',kind!='backup-missing'}")).isEmpty();
+            assertThat(prometheus.query("ALERTS{alertstate='firing',kind!='backup-missing'}"))
+                    .isEmpty();
         }
     }
 

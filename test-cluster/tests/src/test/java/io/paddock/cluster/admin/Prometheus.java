@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /** A real Prometheus that reads the metrics of some servers every second. {@code bin/check --long} unpacks it. */
-final class Prometheus implements AutoCloseable {
+public final class Prometheus implements AutoCloseable {
     /** The rules must not depend on this name. */
     static final String JOB = "coordination";
 
@@ -36,7 +36,7 @@ final class Prometheus implements AutoCloseable {
     }
 
     /** Returns the program. */
-    static String program() {
+    public static String program() {
         return Files.isExecutable(UNPACKED) ? UNPACKED.toAbsolutePath().toString() : "prometheus";
     }
 

@@ -88,6 +88,35 @@ final class ChartTest {
                 .contains("paddock.httpApi=true", "namespace: \"2024\"");
     }
 
+    @ParameterizedTest
+    @CsvSource({"ClusterIP, true", "NodePort, false", "LoadBalancer, false"})
+    void curatorOutsideTheClusterIsNotSentToThePodsNames(String type, boolean isPublished) throws Exception {
+        String members = Programs.run(template("--set=service.type=" + type, "--show-only=templates/configmaps.yaml"));
+
+        assertThat(members.lines().filter(line -> line.contains("server.")))
+                .hasSize(3)
+                .allMatch(line -> line.endsWith(";2181") == isPublished);
+    }
+
+    @Test
+    void aPodThatTheQuorumNeedsIsNotKilledUnlessItFailsAProbe() throws Exception {
+        String servers = Programs.run(template("--set=tls.secretName=keys", "--show-only=templates/statefulset.yaml"));
+
+        assertThat(servers.lines().map(String::strip))
+                .contains("paddock.stopKeepsQuorum=true", "terminationGracePeriodSeconds: 2592000")
+                .containsSequence("failureThreshold: 6", "terminationGracePeriodSeconds: 240")
+                .noneMatch(line -> line.contains("HostnameVerification"));
+    }
+
+    @Test
+    void openShiftCanAssignTheIds() throws Exception {
+        assertThat(Programs.run(template("--set=platformAssignsIds=true"))
+                        .lines()
+                        .map(String::strip))
+                .contains("runAsNonRoot: true")
+                .noneMatch(line -> line.matches("(runAsUser|runAsGroup|fsGroup):.*"));
+    }
+
     /** The cases of the alert rules assume these labels: the job "paddock" and the release. */
     @Test
     void thePodMonitorFindsThePodsAndGivesThemTheLabelsOfTheAlertRules() throws Exception {

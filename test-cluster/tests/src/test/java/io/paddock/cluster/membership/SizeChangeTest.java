@@ -1,6 +1,7 @@
 package io.paddock.cluster.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.FreePorts;
@@ -8,6 +9,7 @@ import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.time.DeadlinePassedException;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -123,6 +125,32 @@ final class SizeChangeTest {
                     .await(
                             "the last server stops without a quorum",
                             () -> needed.stream().noneMatch(ServerProcess::isAlive));
+        }
+    }
+
+    /** A StatefulSet replaces a pod although another one is down. */
+    @Test
+    void aStopOutlastsItsTimeoutWhileTheQuorumNeedsItForAServerThatStays() throws Exception {
+        EnsembleSettings settings = EnsembleSettings.of(ServerKind.PADDOCK, 3)
+                .withSteadyLeader()
+                .withConfig("paddock.stopWaitSeconds", "10")
+                .withConfig("paddock.stopKeepsQuorum", "true");
+        try (LocalEnsemble ensemble = LocalEnsemble.start(settings)) {
+            ServerProcess staying = ensemble.awaitLeader(TIMEOUT);
+            List<ServerProcess> others = ensemble.servers().stream()
+                    .filter(server -> server.id() != staying.id())
+                    .toList();
+            others.get(0).kill9();
+            ServerProcess needed = others.get(1);
+
+            ProcessHandle.of(needed.pid()).orElseThrow().destroy();
+            awaitLog(needed, "delays its stop while other voters stay");
+
+            assertThatThrownBy(() -> Deadline.in(Duration.ofSeconds(12)).await("it stops", () -> !needed.isAlive()))
+                    .isInstanceOf(DeadlinePassedException.class);
+            assertWritable(staying);
+            ProcessHandle.of(staying.pid()).orElseThrow().destroy();
+            Deadline.in(TIMEOUT).await("both stop", () -> !needed.isAlive() && !staying.isAlive());
         }
     }
 
