@@ -17,28 +17,12 @@ record ClientFiles(Setup setup, String name, Path directory) {
     private static final String KEY = "client.pem";
     private static final int METRICS_PORT = 7000;
 
-    private static final String PROFILE = """
-            [%s]
-            servers = %s
-            certificate = client.pem
-            ca = server-ca.pem
-            """;
-
     private static final String JAVA_PROPERTIES = """
             # For ZooKeeper's Java client. The file names are relative to the program's working directory.
             zookeeper.client.secure=true
             zookeeper.clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty
             zookeeper.ssl.keyStore.location=client.pem
             zookeeper.ssl.trustStore.location=server-ca.pem
-            """;
-
-    private static final String SCRAPE_CONFIG = """
-            scrape_configs:
-              - job_name: paddock
-                scheme: https
-                tls_config: {ca_file: server-ca.pem, cert_file: client.crt, key_file: client.key}
-                static_configs:
-                  - targets: [%s]
             """;
 
     /** Writes all files, and returns the new key. */
@@ -48,12 +32,12 @@ record ClientFiles(Setup setup, String name, Path directory) {
         store(key);
         write(Setup.SERVER_CA, setup.serverCa().own().certificatePem());
         write("client.properties", JAVA_PROPERTIES);
-        write(name + ".profile", PROFILE.formatted(name, members.addresses(Members.CLIENT_PORT)));
+        write(name + ".profile", profile(name, members.addresses(Members.CLIENT_PORT)));
         if (name.equals(PROMETHEUS)) {
             String targets = members.hosts().values().stream()
                     .map(host -> '"' + host.withPort(METRICS_PORT) + '"')
                     .collect(Collectors.joining(", "));
-            write("prometheus.yml", SCRAPE_CONFIG.formatted(targets));
+            write("prometheus.yml", scrapeConfig(targets));
         }
         return key;
     }
@@ -81,5 +65,25 @@ record ClientFiles(Setup setup, String name, Path directory) {
 
     private void write(String file, String text) throws IOException {
         NewDirectory.write(directory.resolve(file), text);
+    }
+
+    private static String profile(String section, String servers) {
+        return """
+                [%s]
+                servers = %s
+                certificate = client.pem
+                ca = server-ca.pem
+                """.formatted(section, servers);
+    }
+
+    private static String scrapeConfig(String targets) {
+        return """
+                scrape_configs:
+                  - job_name: paddock
+                    scheme: https
+                    tls_config: {ca_file: server-ca.pem, cert_file: client.crt, key_file: client.key}
+                    static_configs:
+                      - targets: [%s]
+                """.formatted(targets);
     }
 }

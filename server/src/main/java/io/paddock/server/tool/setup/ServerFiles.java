@@ -21,46 +21,6 @@ record ServerFiles(Setup setup, Path directory) {
     /** For the shell and the console on the server's machine, and through a tunnel. */
     private static final List<Host> LOOPBACK = List.of(new Host("localhost", false), new Host("127.0.0.1", true));
 
-    private static final String USUAL_CONFIG = """
-            # This directory belongs at %1$s. docs/operate/security.md explains its files.
-            paddock.serverId=0
-            dataDir=%2$s
-            dynamicConfigFile=%1$s/servers.cfg
-            standaloneEnabled=false
-            quorumListenOnAllIPs=true
-            paddock.newEnsembleNeedsAll=true
-            tickTime=2000
-            initLimit=10
-            syncLimit=5
-
-            # Clients need a certificate of the clients' CA.
-            secureClientPort=2281
-            ssl.keyStore.location=%1$s/server.pem
-            ssl.trustStore.location=%1$s/client-ca.pem
-            client.certReload=true
-
-            # Servers need a certificate of the servers' CA for their own host.
-            sslQuorum=true
-            ssl.quorum.keyStore.location=%1$s/server.pem
-            ssl.quorum.trustStore.location=%1$s/server-ca.pem
-            sslQuorumReloadCertFiles=true
-
-            # The console and the HTTP API on port 8080, and the metrics on port 7000, need a certificate too.
-            paddock.httpApi=true
-            paddock.metrics=true
-            admin.forceHttps=true
-            admin.needClientAuth=true
-
-            paddock.operators=x509:CN=operator
-            paddock.accessRules=%1$s/access.rules
-            enforceQuota=true
-            audit.enable=true
-
-            paddock.backupDir=%3$s
-            paddock.backupIntervalHours=24
-            paddock.backupsKept=7
-            """;
-
     private static final String USUAL_RULES = """
             mode enforce
             x509:CN=operator   /   cdrwa
@@ -79,7 +39,7 @@ record ServerFiles(Setup setup, Path directory) {
     record Template(String config, String rules) {
         /** Takes the directories on the servers' machines. */
         static Template of(String configDir, String dataDir, String backupDir) {
-            return new Template(USUAL_CONFIG.formatted(configDir, dataDir, backupDir), USUAL_RULES);
+            return new Template(usualConfig(configDir, dataDir, backupDir), USUAL_RULES);
         }
     }
 
@@ -141,5 +101,47 @@ record ServerFiles(Setup setup, Path directory) {
 
     private void write(String name, String text) throws IOException {
         NewDirectory.write(directory.resolve(name), text);
+    }
+
+    private static String usualConfig(String configDir, String dataDir, String backupDir) {
+        return """
+                # This directory belongs at %1$s. docs/operate/security.md explains its files.
+                paddock.serverId=0
+                dataDir=%2$s
+                dynamicConfigFile=%1$s/servers.cfg
+                standaloneEnabled=false
+                quorumListenOnAllIPs=true
+                paddock.newEnsembleNeedsAll=true
+                tickTime=2000
+                initLimit=10
+                syncLimit=5
+
+                # Clients need a certificate of the clients' CA.
+                secureClientPort=2281
+                ssl.keyStore.location=%1$s/server.pem
+                ssl.trustStore.location=%1$s/client-ca.pem
+                client.certReload=true
+
+                # Servers need a certificate of the servers' CA for their own host.
+                sslQuorum=true
+                ssl.quorum.keyStore.location=%1$s/server.pem
+                ssl.quorum.trustStore.location=%1$s/server-ca.pem
+                sslQuorumReloadCertFiles=true
+
+                # The console and the HTTP API on port 8080, and the metrics on port 7000, need a certificate too.
+                paddock.httpApi=true
+                paddock.metrics=true
+                admin.forceHttps=true
+                admin.needClientAuth=true
+
+                paddock.operators=x509:CN=operator
+                paddock.accessRules=%1$s/access.rules
+                enforceQuota=true
+                audit.enable=true
+
+                paddock.backupDir=%3$s
+                paddock.backupIntervalHours=24
+                paddock.backupsKept=7
+                """.formatted(configDir, dataDir, backupDir);
     }
 }

@@ -24,22 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SecureEnsembleTest {
     private static final int LAST = Integer.MAX_VALUE;
-    /** With TLS 1.2, the connecting side learns of a refusal during the handshake. */
-    private static final String HANDSHAKES = """
-            /usr/bin/python3 -c '
-            import socket, ssl, sys
-            context = ssl.create_default_context(cafile=sys.argv[1])
-            context.maximum_version = ssl.TLSVersion.TLSv1_2
-            if sys.argv[2]:
-                context.load_cert_chain(sys.argv[2])
-            for port in (2281, 2888, 3888, 7000, 8080):
-                with socket.create_connection(("zk1.example", port), 60) as plain:
-                    try:
-                        context.wrap_socket(plain, server_hostname="zk1.example").close()
-                        print(port)
-                    except (ssl.SSLError, ConnectionError):
-                        pass' %s '%s'
-            """;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     static Path directory;
@@ -166,7 +150,7 @@ final class SecureEnsembleTest {
     }
 
     private static List<String> portsThatAccept(Machine from, String key) throws IOException, InterruptedException {
-        return from.run(HANDSHAKES.formatted(ENSEMBLE.filesOf(1).resolve("server-ca.pem"), key))
+        return from.run(handshakes(ENSEMBLE.filesOf(1).resolve("server-ca.pem"), key))
                 .lines()
                 .toList();
     }
@@ -177,5 +161,24 @@ final class SecureEnsembleTest {
 
     private static Machine host(int id) {
         return ENSEMBLE.host(id);
+    }
+
+    /** With TLS 1.2, the connecting side learns of a refusal during the handshake. */
+    private static String handshakes(Path ca, String key) {
+        return """
+                /usr/bin/python3 -c '
+                import socket, ssl, sys
+                context = ssl.create_default_context(cafile=sys.argv[1])
+                context.maximum_version = ssl.TLSVersion.TLSv1_2
+                if sys.argv[2]:
+                    context.load_cert_chain(sys.argv[2])
+                for port in (2281, 2888, 3888, 7000, 8080):
+                    with socket.create_connection(("zk1.example", port), 60) as plain:
+                        try:
+                            context.wrap_socket(plain, server_hostname="zk1.example").close()
+                            print(port)
+                        except (ssl.SSLError, ConnectionError):
+                            pass' %s '%s'
+                """.formatted(ca, key);
     }
 }
