@@ -280,7 +280,7 @@ public final class ShellSession {
         // That shell rejects a profile next to other servers. A read-only one stays, so that it cannot write.
         variables.put(
                 Profile.VARIABLE,
-                profile().owns(servers()) || profile().isReadOnly() ? profile().name() : "");
+                profile().owns(servers()) || profile().isReadOnly() ? profile().selector() : "");
         if (profile().hidesAuthVariable()) {
             // Next to these servers, the inherited credentials would pass for theirs.
             variables.put(Profile.AUTH_VARIABLE, "");
@@ -296,6 +296,23 @@ public final class ShellSession {
     /** Asks the servers, and returns whether none can accept this client with its present settings of TLS. */
     public boolean isRejected() {
         return ServerDiagnosis.isHopeless(settings());
+    }
+
+    /** Returns whether this session has lost its connection although a new one gets one. May wait like {@link #zooKeeper}. */
+    public boolean isAloneRefused() throws InterruptedException {
+        if (!isLost()) {
+            return false;
+        }
+        try (OtherSession fresh = open(servers())) {
+            var _ = fresh.zooKeeper();
+            return isLost();
+        } catch (ShellFailure outage) {
+            return false;
+        }
+    }
+
+    private boolean isLost() {
+        return connection().filter(it -> it.phase() == Connection.Phase.LOST).isPresent();
     }
 
     /** Returns the session timeout that the shell asks for. */

@@ -113,6 +113,8 @@ final class AutomationTest {
                 "migrate",
                 "log",
                 "tenant",
+                "init",
+                "cert",
                 "recover")) {
             assertThat(bash(home + "/bin/" + name + ".sh --help")).contains("  " + name + ".sh");
         }
