@@ -55,7 +55,9 @@ record RestoredSettings(List<SavedZnode> saved, CurrentTree tree, AccessControl 
     private Optional<String> obstacleOfMode(RuleBook backup, RuleBook present) {
         boolean keepsMode = tree.znode(RuleRecords.pathOf(RuleRecords.MODE)).exists();
         RuleMode after = new RuleBook(
-                        keepsMode ? present.mode() : backup.mode(), present.file().or(backup::file), new TreeMap<>())
+                        keepsMode ? present.mode() : backup.mode(),
+                        present.file().or(backup::file),
+                        new TreeMap<>())
                 .effectiveMode();
         boolean wasEnforced = present.effectiveMode() == RuleMode.ENFORCE;
         if (after != RuleMode.ENFORCE && (wasEnforced || backup.effectiveMode() == RuleMode.ENFORCE)) {

@@ -1,7 +1,5 @@
 package io.paddock.server.admin.status;
 
-import io.paddock.server.security.rules.FileRules;
-import io.paddock.server.security.rules.RuleBook;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.compact.Texts;
 import io.paddock.machine.CoordinationMachine;
@@ -32,6 +30,8 @@ import io.paddock.server.request.ConnectedClient;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.security.rules.AccessControl;
+import io.paddock.server.security.rules.FileRules;
+import io.paddock.server.security.rules.RuleBook;
 import io.paddock.server.security.rules.RuleMode;
 import io.paddock.server.security.tls.KeyFiles;
 import io.paddock.server.storage.DataDirectory;
@@ -536,7 +536,8 @@ public final class LiveStatus implements ServerStatus {
         control.own().ifPresent(file -> gauge.accept(Stat.ACCESS_RULES_CHECKSUM, file.checksum()));
         if (!control.stored().equals(RuleBook.EMPTY)) {
             Optional<FileRules> inForce = control.current().rules().book().file();
-            gauge.accept(Stat.ACCESS_RULES_STORED, inForce.map(FileRules::checksum).orElse(FileRules.NO_CHECKSUM));
+            gauge.accept(
+                    Stat.ACCESS_RULES_STORED, inForce.map(FileRules::checksum).orElse(FileRules.NO_CHECKSUM));
         }
         RuleMode mode = control.current().rules().mode();
         if (mode != RuleMode.OFF) {

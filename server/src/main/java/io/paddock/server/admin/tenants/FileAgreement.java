@@ -1,6 +1,5 @@
 package io.paddock.server.admin.tenants;
 
-import io.paddock.server.security.rules.RuleBook;
 import io.paddock.acl.Identity;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
@@ -9,6 +8,7 @@ import io.paddock.server.ensemble.protocol.DescribeRulesFile;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.security.rules.FileRules;
+import io.paddock.server.security.rules.RuleBook;
 import io.paddock.server.security.rules.RuleRecords;
 import java.util.ArrayList;
 import java.util.Arrays;

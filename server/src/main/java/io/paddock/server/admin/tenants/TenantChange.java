@@ -60,8 +60,9 @@ record TenantChange(Parts parts, RuleStore.Loaded before, TenantOptions options,
                     "The ensemble still writes the format of an earlier release; run 'upgrade finalize' first");
         }
         if (book().equals(RuleBook.EMPTY) && parts.control().own().isPresent()) {
-            throw RefusedChangeException.conflict("This server follows a file with access rules that no majority of the voters has,"
-                    + " and the command would end them. Give all servers the same paddock.accessRules, or none");
+            throw RefusedChangeException.conflict(
+                    "This server follows a file with access rules that no majority of the voters has,"
+                            + " and the command would end them. Give all servers the same paddock.accessRules, or none");
         }
         switch (request().action()) {
             case "mode" -> setMode();
@@ -329,7 +330,8 @@ record TenantChange(Parts parts, RuleStore.Loaded before, TenantOptions options,
         } else if (request().has("delete-data")) {
             requireApart(tenant.root());
         }
-        if (book().present().stream().noneMatch(other -> !other.equals(tenant) && other.login().equals(tenant.login()))) {
+        if (book().present().stream()
+                .noneMatch(other -> !other.equals(tenant) && other.login().equals(tenant.login()))) {
             ErrorCode unlimited = parts.limits().apply(Rule.nameOf(tenant.login()));
             RefusedChangeException.requireDone(unlimited == ErrorCode.NO_NODE ? ErrorCode.OK : unlimited);
         }

@@ -1,6 +1,5 @@
 package io.paddock.server.admin.tenants;
 
-import io.paddock.server.security.rules.RuleBook;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
@@ -20,6 +19,7 @@ import io.paddock.server.request.write.OwnWrites;
 import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.security.rules.AccessRules;
 import io.paddock.server.security.rules.Rule;
+import io.paddock.server.security.rules.RuleBook;
 import io.paddock.server.security.rules.Tenant;
 import java.util.LinkedHashMap;
 import java.util.List;

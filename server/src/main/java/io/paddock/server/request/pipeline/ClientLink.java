@@ -1,7 +1,7 @@
 package io.paddock.server.request.pipeline;
 
-import io.paddock.server.request.PendingRequest;
 import io.paddock.outcome.Change;
+import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.wire.Call;
 import java.util.concurrent.Executor;
 

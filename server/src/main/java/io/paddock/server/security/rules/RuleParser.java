@@ -1,8 +1,7 @@
 package io.paddock.server.security.rules;
 
-import io.paddock.acl.DigestIds;
-import java.util.stream.Stream;
 import io.paddock.acl.AclScheme;
+import io.paddock.acl.DigestIds;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
 import io.paddock.server.config.IdentitySyntax;
@@ -14,6 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads lines {@code IDENTITY PATH PERMISSIONS}. It rejects every doubtful line, because a rule that is read in another
@@ -92,7 +92,9 @@ record RuleParser(String digestAlgorithm, boolean trustsAnyCa) {
         }
 
         private static List<String> partsOf(String subject) {
-            return Stream.of(subject.toLowerCase(Locale.ROOT).replace(" ", "").split(",", -1)).sorted().toList();
+            return Stream.of(subject.toLowerCase(Locale.ROOT).replace(" ", "").split(",", -1))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -105,7 +105,9 @@ public final class RuleRecords {
     /** Takes the data of a child, or its absence. */
     public void take(String name, Optional<byte[]> data) {
         if (name.equals(MODE)) {
-            mode = data.map(Lines::of).filter(lines -> !lines.value(MODE).equals(FILE)).map(RuleRecords::modeIn);
+            mode = data.map(Lines::of)
+                    .filter(lines -> !lines.value(MODE).equals(FILE))
+                    .map(RuleRecords::modeIn);
         } else if (name.equals(FILE)) {
             index = data.map(Lines::of);
             isFileRead = false;

@@ -1,8 +1,8 @@
 package io.paddock.server.security.rules;
 
-import java.nio.charset.StandardCharsets;
 import io.paddock.acl.AclScheme;
 import io.paddock.acl.Identity;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 

@@ -62,7 +62,7 @@ public final class CertCommand {
             directory.complete();
             out.accept("""
                     Wrote %1$s, for the identity x509:CN=%2$s, valid until %3$s.
-                    It gets no znode before it has a grant: docs/operate/tenants.md. The servers are %4$s.
+                    The shell's 'tenant add %2$s --subject CN=%2$s' gives it a subtree. The servers are %4$s.
                       Java      client.properties, with client.pem and server-ca.pem
                       kazoo     use_ssl=True, ca="server-ca.pem", certfile="client.crt", keyfile="client.key"
                       C         zookeeper_init_ssl with "server-ca.pem,client.crt,client.key,none"

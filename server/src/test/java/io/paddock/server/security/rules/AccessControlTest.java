@@ -1,7 +1,5 @@
 package io.paddock.server.security.rules;
 
-import java.util.Optional;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -21,8 +19,10 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -231,7 +231,14 @@ final class AccessControlTest {
         String leaked = "digest:" + DigestIds.idOf("eve:leaked", DigestIds.DEFAULT_ALGORITHM);
         AccessControl control = open(String.join(
                 " /kafka r\n",
-                "sasl:kafka", "sasl:mirror", "ip:10.0.0.1", "x509:CN=gone", "\"x509:CN=Ann Lee,O=x\"", pasted, leaked, ""));
+                "sasl:kafka",
+                "sasl:mirror",
+                "ip:10.0.0.1",
+                "x509:CN=gone",
+                "\"x509:CN=Ann Lee,O=x\"",
+                pasted,
+                leaked,
+                ""));
         write(String.join(
                 "\n",
                 "sasl:valid /a r",

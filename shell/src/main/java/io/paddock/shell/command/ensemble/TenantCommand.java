@@ -1,6 +1,5 @@
 package io.paddock.shell.command.ensemble;
 
-import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.clients.TenantRequest;
 import io.paddock.clients.TenantRow;
 import io.paddock.provision.file.SecretSource;
@@ -8,6 +7,7 @@ import io.paddock.provision.text.Json;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
+import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.OtherSession;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.paddock.cluster.access;
 
-import io.paddock.cluster.wire.SlowReadingClient;
 import static io.paddock.cluster.access.GuardedServer.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +18,7 @@ import io.paddock.cluster.wire.HandshakeReply;
 import io.paddock.cluster.wire.RawClient;
 import io.paddock.cluster.wire.Request;
 import io.paddock.cluster.wire.Requests;
+import io.paddock.cluster.wire.SlowReadingClient;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.path.ZnodePath;
 import io.paddock.shell.EmbeddedShell;
@@ -372,8 +372,8 @@ final class TenantsTest {
         int largeReads = 60;
         operator("create", "/shared", "old");
         String login = loginOf("add slow --grant /shared:r");
-        List<Request> requests = new ArrayList<>(List.of(
-                Requests.authenticate(login), Requests.create(1, "/slow/large", "x".repeat(1_000_000), 0)));
+        List<Request> requests = new ArrayList<>(
+                List.of(Requests.authenticate(login), Requests.create(1, "/slow/large", "x".repeat(1_000_000), 0)));
         requests.addAll(Collections.nCopies(largeReads, Requests.getData(2, "/slow/large")));
         requests.add(Requests.getData(3, "/shared"));
         try (SlowReadingClient client =

@@ -63,7 +63,7 @@ final class SecureEnsemble implements AutoCloseable {
         }
         awaitReady(1, 2, 3);
         desk().run("paddock cert issue shop");
-        grantTenant("shop");
+        desk().run("paddock tenant --profile ensemble/clients/operator/operator.profile add shop --subject CN=shop");
         assertThat(desk().run(KAZOO.formatted("shop", "/shop/greeting"))).contains("/shop/greeting");
     }
 
@@ -74,16 +74,6 @@ final class SecureEnsemble implements AutoCloseable {
         desk().connect(host, "host" + id, address(id));
         host.run("cp -a " + filesOf(id) + "/. /etc/paddock");
         assertThat(host.run(START)).as("no warning of a setting").doesNotContain("zoo.cfg:");
-    }
-
-    /** Gives a client of the clients' CA the subtree of its name. */
-    private void grantTenant(String name) throws IOException, InterruptedException {
-        for (int id = 1; id <= 3; id++) {
-            host(id).run("echo 'x509:CN=" + name + " /" + name + " cdrwa' >>/etc/paddock/access.rules");
-        }
-        for (int id = 1; id <= 3; id++) {
-            desk().await(as(name) + "https://" + name(id) + ":8080/v1/znodes/" + name, "NoNode");
-        }
     }
 
     void awaitReady(int... ids) throws InterruptedException {

@@ -94,12 +94,12 @@ final class SecureEnsembleTest {
 
     @Test
     void aTenantAtItsQuotaShowsInTheMetric() throws Exception {
-        desk().run(OPERATOR + "-c 'create /shop/full; setquota -N 1 /shop/full'");
+        desk().run(OPERATOR + "-c 'tenant add full --nodes 1; tenant set shop --grant /full:c'");
 
         // This shell has only the settings for Java programs.
         String tenant =
                 "cd ensemble/clients/shop; " + SHELL + "-s zk3.example:2281 --client-configuration client.properties ";
-        assertThat(desk().attempt(tenant + "create /shop/full/more").output()).containsIgnoringCase("quota");
+        assertThat(desk().attempt(tenant + "create /full/more").output()).containsIgnoringCase("quota");
 
         desk().await(
                         as("prometheus") + "https://zk2.example:7000/metrics | grep ^health_problems",
