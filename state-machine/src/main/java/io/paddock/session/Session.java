@@ -1,7 +1,6 @@
 package io.paddock.session;
 
 import io.paddock.tree.Bytes;
-import java.util.Random;
 
 /**
  * A session in the replicated state.
@@ -39,12 +38,5 @@ public record Session(long id, Bytes password, int timeoutMs, Owner owner) {
     @Override
     public String toString() {
         return "session 0x" + Long.toHexString(id) + " of " + owner + ", " + timeoutMs + " ms";
-    }
-
-    /** Returns the password that ZooKeeper 3.9.5 gives the session with this id. */
-    public static Bytes passwordInZooKeeper(long id) {
-        byte[] password = new byte[16];
-        new Random(id ^ 0xb3415c00L).nextBytes(password);
-        return Bytes.of(password);
     }
 }

@@ -26,6 +26,7 @@ import io.paddock.server.request.wire.ReplyWriter;
 import io.paddock.server.request.write.ServerRequester;
 import io.paddock.server.request.write.WriteReplies;
 import io.paddock.session.Owner;
+import io.paddock.server.security.auth.InheritedPasswords;
 import io.paddock.session.Session;
 import io.paddock.store.ReadView;
 import io.paddock.tree.Bytes;
@@ -286,7 +287,7 @@ public final class RequestPipeline implements ConnectedClient {
         parts.state().lock().lockShared();
         try {
             Session known = parts.state().sessions().find(session);
-            return known.exists() && known.password().equals(Session.passwordInZooKeeper(session))
+            return known.exists() && known.password().equals(InheritedPasswords.of(session))
                     ? OptionalInt.of(known.timeoutMs())
                     : OptionalInt.empty();
         } finally {

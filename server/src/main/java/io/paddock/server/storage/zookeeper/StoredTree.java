@@ -5,6 +5,7 @@ import io.paddock.backupfile.InvalidBackupException;
 import io.paddock.machine.StateBuilder;
 import io.paddock.path.ZnodePath;
 import io.paddock.session.Owner;
+import io.paddock.server.security.auth.InheritedPasswords;
 import io.paddock.session.Session;
 import io.paddock.session.SessionTable;
 import io.paddock.tree.Bytes;
@@ -171,7 +172,7 @@ final class StoredTree implements TreeSink {
     private static Session sessionOf(long id, int timeoutMs) {
         return new Session(
                 id,
-                Session.passwordInZooKeeper(id),
+                InheritedPasswords.of(id),
                 timeoutMs,
                 new Owner((int) Math.min(SERVER_MAX, id >>> SERVER_SHIFT), 0));
     }
