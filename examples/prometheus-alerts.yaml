@@ -52,11 +52,11 @@ groups:
           docs: docs/operate/troubleshooting.md
 
       # Everything that the shell's "health" reports, with its severity: critical, warning or notice. Each server judges the
-      # whole ensemble, so the servers' reports of one problem are one alert.
+      # whole ensemble, so the servers' reports of one problem are one alert. An upgrade that can still be undone is only a notice.
       - alert: PaddockProblem
         expr: >-
           max by (job, namespace, service, app, app_kubernetes_io_name, app_kubernetes_io_instance, cluster, ensemble,
-          severity, kind, server) (health_problems) > 0
+          severity, kind, server) (label_replace(health_problems, "severity", "notice", "kind", "upgrade")) > 0
         for: 2m
         annotations:
           summary: "Paddock reports {{ $labels.kind }}{{ with $labels.server }} on server {{ . }}{{ end }}"

@@ -39,7 +39,8 @@ holds_no_data() {
 
 # Any file shows that the disk is there, such as the myid of a member that was wiped on purpose.
 has_files() {
-  [ -n "$(find "$1/" -xdev -name lost+found -prune -o ! -type d -print -quit 2>/dev/null)" ]
+  # The search would wait for a share that is mounted inside.
+  [ -e "$1/paddock.lock" ] || [ -n "$(find "$1/" -xdev -name lost+found -prune -o ! -type d -print -quit 2>/dev/null)" ]
 }
 
 require_files() {

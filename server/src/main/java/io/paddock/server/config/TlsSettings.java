@@ -185,7 +185,8 @@ public record TlsSettings(
      */
     private static boolean trustsClients(SettingSource source) throws ConfigException {
         boolean hasStores = !source.text(CLIENTS + "keyStore.location").isEmpty()
-                && !source.text(CLIENTS + "trustStore.location").isEmpty();
+                && !source.text(CLIENTS + "trustStore.location").isEmpty()
+                && !source.text(CLIENTS + "clientAuth").equalsIgnoreCase("none");
         return source.flag(TRUSTS_CLIENTS, hasStores && source.flag("paddock.httpApi"));
     }
 

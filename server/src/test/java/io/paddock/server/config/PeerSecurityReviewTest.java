@@ -70,6 +70,7 @@ class PeerSecurityReviewTest {
     @CsvSource({
         "paddock.httpApi=true,true",
         "paddock.httpApi=true paddock.httpTrustsClients=false,false",
+        "paddock.httpApi=true ssl.clientAuth=none,false",
         "admin.enableServer=true,false",
         "admin.enableServer=true paddock.httpTrustsClients=true,true"
     })

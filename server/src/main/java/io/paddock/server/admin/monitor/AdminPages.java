@@ -9,6 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.EnumSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -24,6 +26,14 @@ public final class AdminPages {
             AdminCommand.WATCHES, FourLetterCommand.WCHC,
             AdminCommand.WATCHES_BY_PATH, FourLetterCommand.WCHP);
 
+    /** A client could hide a problem from the alerts with these. */
+    private static final Set<AdminCommand> CHANGES = EnumSet.of(
+            AdminCommand.CONNECTION_STAT_RESET,
+            AdminCommand.OBSERVER_CONNECTION_STAT_RESET,
+            AdminCommand.SET_TRACE_MASK,
+            AdminCommand.STAT_RESET);
+
+    private final boolean admitsClients;
     private final Predicate<FourLetterCommand> allowsListing;
     private final String path;
     private final ProcessCommands process;
@@ -36,6 +46,7 @@ public final class AdminPages {
      */
     public AdminPages(AdminServerSettings settings, ProcessFourLetterCommands words) {
         this.path = settings.commandPath();
+        this.admitsClients = !settings.tls().acceptedLike().isEmpty();
         this.allowsListing = word -> !settings.servesApi() || words.isAllowed(word);
         this.process = new ProcessCommands(words);
         this.commands = process;
@@ -76,6 +87,10 @@ public final class AdminPages {
         if (AdminCommand.of(name).filter(PATH_LISTINGS::containsKey).isPresent() && !showsPaths.getAsBoolean()) {
             String reason =
                     "The access rules hide paths from callers without a login. Use the shell's sessions, locks and top.";
+            return Page.json(403, json(name, Answer.error(reason)).orElseThrow());
+        }
+        if (admitsClients && AdminCommand.of(name).filter(CHANGES::contains).isPresent()) {
+            String reason = "The certificates of clients open this port, so its commands change nothing. Use JMX instead.";
             return Page.json(403, json(name, Answer.error(reason)).orElseThrow());
         }
         Answer answer = AdminCommand.of(name)

@@ -81,7 +81,7 @@ public final class InitCommand {
         Path root = arguments.directory();
         out.accept("""
                 Wrote %1$s, with the keys of both CAs in %1$s/ca. Keep it private, and off the servers.
-                1. Copy each directory in %1$s/servers to %2$s on its host, and make the server's user its owner.
+                1. Copy each directory in %1$s/servers to %2$s on its host, owned by root and readable for the server's user.
                 2. On each host: systemctl enable --now paddock, or: paddock server --daemon %2$s/zoo.cfg
                 3. When all run: %3$s shell --profile %1$s/clients/operator/operator.profile health
                 The console is at https://%4$s/, for a browser with %1$s/clients/operator/client.p12.\

@@ -22,8 +22,8 @@ record ServerFiles(Setup setup, Path directory) {
     private static final List<Host> LOOPBACK = List.of(new Host("localhost", false), new Host("127.0.0.1", true));
 
     private static final String USUAL_RULES = """
+            # The shell's 'tenant add' grants subtrees. The identities in paddock.operators need no rule.
             mode enforce
-            x509:CN=operator   /   cdrwa
             """;
 
     private static final String LOCAL_PROFILE = """

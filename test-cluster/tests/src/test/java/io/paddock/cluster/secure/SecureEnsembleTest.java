@@ -64,6 +64,8 @@ final class SecureEnsembleTest {
         assertThat(desk().run(as("prometheus") + "https://zk1.example:8080/v1/znodes/shop/greeting"))
                 .contains("no access rule grants")
                 .doesNotContain("hello");
+        assertThat(desk().run(as("shop") + "https://zk1.example:8080/commands/stat_reset"))
+                .contains("its commands change nothing");
     }
 
     @Test
