@@ -45,7 +45,7 @@ final class ApiServer implements AutoCloseable {
     /** Starts a server that accepts every user, and waits until it writes the newest format. */
     ApiServer(Path folder) throws IOException, ConfigException, InterruptedException {
         this(folder, "", new Properties());
-        Deadline.in(TIMEOUT).await("the new server writes the newest format", this::isNewestFormat);
+        awaitNewestFormat();
     }
 
     /** Starts a server with further lines in its configuration. */
@@ -100,6 +100,10 @@ final class ApiServer implements AutoCloseable {
         if (!serving.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
             throw new AssertionError("the server does not serve");
         }
+    }
+
+    void awaitNewestFormat() throws InterruptedException {
+        Deadline.in(TIMEOUT).await("the new server writes the newest format", this::isNewestFormat);
     }
 
     private boolean isNewestFormat() {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -87,7 +88,9 @@ class RequestSlipsTest {
 
     @BeforeAll
     static void start() throws Exception {
-        server = new ApiServer(directory);
+        Path rules = Files.writeString(directory.resolve("access.rules"), "mode trial\n");
+        server = ApiServer.with(directory, "paddock.accessRules=" + rules);
+        server.awaitNewestFormat();
     }
 
     @AfterAll
@@ -100,6 +103,9 @@ class RequestSlipsTest {
         server.send("DELETE /znodes/s?recursive=true", "");
         server.send("PUT /znodes/s/a?parents=true", "one");
         server.send("PUT /limits", "{\"client\": \"digest:old\", \"rate\": 5}");
+        server.send("DELETE /tenants/new", "");
+        server.send("DELETE /tenants/old", "");
+        assertThat(server.send("POST /tenants/old", "{}").statusCode()).isEqualTo(201);
         lease = Contract.JSON.readTree(server.send("POST /leases", "").body());
     }
 
@@ -145,6 +151,7 @@ class RequestSlipsTest {
         String target = operation
                 .template()
                 .replace("{path}", "s/a")
+                .replace("{tenant}", operation.name().equals("addTenant") ? "new" : "old")
                 .replace("{session}", lease.get("session").asString());
         Request plain = new Request(operation.method(), target, "", "");
         String acl = "\"acl\": [{\"scheme\": \"world\", \"id\": \"anyone\", \"permissions\": \"rda\"}]";
@@ -161,6 +168,9 @@ class RequestSlipsTest {
             case "readPastTree" -> plain.query("at=0s");
             case "putLimit" -> plain.body("{\"client\": \"digest:new\", \"rate\": 5, \"seconds\": 600}");
             case "deleteLimit" -> plain.query("client=digest:old");
+            case "addTenant" -> plain.body("{\"root\": \"/new\", \"sasl\": \"new\"}");
+            case "changeTenant" -> plain.body("{\"grants\": [\"/s:r\"]}");
+            case "beginRotation" -> plain.body("{\"password\": \"another\"}");
             default -> plain;
         };
     }
@@ -347,8 +357,8 @@ class RequestSlipsTest {
     /** Returns all that a route can change. The lease stands for the sessions. */
     private String state() throws Exception {
         ObjectNode all = Contract.JSON.createObjectNode();
-        Map<String, String> fields = Map.of("/trees/s", "znodes", "/limits", "limits");
-        for (String path : List.of("/trees/s", "/limits")) {
+        Map<String, String> fields = Map.of("/trees/s", "znodes", "/limits", "limits", "/tenants", "tenants");
+        for (String path : List.of("/trees/s", "/limits", "/tenants")) {
             all.set(
                     path,
                     Contract.JSON
