@@ -227,6 +227,6 @@ public record AuthSettings(
                 + Secrets.redact(saslSuperPassword) + ", superUsers=" + superUsers + ", saslEverybody=" + saslEverybody
                 + ", x509SuperUser=" + x509SuperUser
                 + ", ensembleNames=" + ensembleNames + ", providedSchemes=" + providedSchemes + ", rulesFile="
-                + rulesFile + "]";
+                + rulesFile + ", hasPrivatePeerNetwork=" + hasPrivatePeerNetwork + "]";
     }
 }

@@ -104,8 +104,8 @@ class RequestSlipsTest {
         server.send("PUT /znodes/s/a?parents=true", "one");
         server.send("PUT /limits", "{\"client\": \"digest:old\", \"rate\": 5}");
         server.send("DELETE /tenants/new", "");
-        server.send("DELETE /tenants/old", "");
-        assertThat(server.send("POST /tenants/old", "{}").statusCode()).isEqualTo(201);
+        server.send("DELETE /tenants/shop", "");
+        assertThat(server.send("POST /tenants/shop", "{}").statusCode()).isEqualTo(201);
         lease = Contract.JSON.readTree(server.send("POST /leases", "").body());
     }
 
@@ -151,7 +151,7 @@ class RequestSlipsTest {
         String target = operation
                 .template()
                 .replace("{path}", "s/a")
-                .replace("{tenant}", operation.name().equals("addTenant") ? "new" : "old")
+                .replace("{tenant}", operation.name().equals("addTenant") ? "new" : "shop")
                 .replace("{session}", lease.get("session").asString());
         Request plain = new Request(operation.method(), target, "", "");
         String acl = "\"acl\": [{\"scheme\": \"world\", \"id\": \"anyone\", \"permissions\": \"rda\"}]";
