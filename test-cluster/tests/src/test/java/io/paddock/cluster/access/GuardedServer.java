@@ -205,6 +205,12 @@ final class GuardedServer implements AutoCloseable {
         return acl;
     }
 
+    /** Gives the ephemeral to the super user, because its owner would lose its session with the grant. */
+    void takeOverEphemeral() throws KeeperException, InterruptedException {
+        root().delete(KAFKA + "/controller", -1);
+        root().create(KAFKA + "/controller", SECRET.getBytes(UTF_8), aclOfKafka(), CreateMode.EPHEMERAL);
+    }
+
     /** Replaces the access rules by others, and waits until they are in force. */
     void useRules(String text) throws Exception {
         String before =

@@ -148,6 +148,7 @@ final class WaysInTest {
     private static List<String> tryWithDrawnRules(GuardedServer server) throws Exception {
         long seed = Long.getLong("paddock.seed", 1);
         Random random = new Random(seed);
+        server.takeOverEphemeral();
         List<String> wrong = new ArrayList<>(tryAllWithSubtrees(server, random));
         Set<String> outcomes = new TreeSet<>();
         for (int round = 0; round < RULE_ROUNDS; round++) {
