@@ -62,7 +62,7 @@ final class GrantCheck {
         IN_USE,
         /**
          * ZooKeeper has created it, so its password is no secret, and this connection has not shown that it is the owner's.
-         * Nothing that it does may end the session.
+         * Its requests must not end the session. If it lingers, the server bars the session, unless the owner logs in there.
          */
         UNPROVEN
     }
@@ -304,7 +304,7 @@ final class GrantCheck {
                 || lostEphemeral
                         .filter(path -> !UngrantedClients.mayOwn(access, path))
                         .isPresent();
-        if (session == Session.NONE || session == Session.UNPROVEN || !isLacking || !access.isEnforced()) {
+        if (session == Session.NONE || !isLacking || !access.isEnforced()) {
             return;
         }
         if (session == Session.UNUSED) {

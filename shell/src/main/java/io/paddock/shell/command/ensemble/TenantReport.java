@@ -155,7 +155,7 @@ record TenantReport(OtherSession server, Output output) {
                     grants,
                     value(lines, "connections")
                             + (row.isRotating()
-                                    ? ", of which " + value(lines, "old.connections") + " have only the old password"
+                                    ? ", " + value(lines, "old.connections") + " of them with only the old password"
                                     : ""));
             print(old);
         }

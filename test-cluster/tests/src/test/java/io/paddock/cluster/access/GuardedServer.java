@@ -148,6 +148,11 @@ final class GuardedServer implements AutoCloseable {
             clients.put(caller, connect(caller));
         }
         soon().await("the newest format", this::isNewestFormat);
+        Deadline storing = soon();
+        while (listsOperators() && root().exists(ReservedPathWays.ROOT + "/rules/file", false) == null) {
+            assertThat(storing.hasPassed()).as("the rules are not stored").isFalse();
+            Deadline.pause();
+        }
         root().create(KAFKA, SECRET.getBytes(UTF_8), aclOfKafka(), CreateMode.PERSISTENT);
         List<ACL> ofSolr = withAdministrator(new ACL(Perms.ALL, new Id("sasl", "solr")));
         root().create("/solr", new byte[0], ofSolr, CreateMode.PERSISTENT);

@@ -63,7 +63,7 @@ final class ReservedPathWays {
                 way("path DESCRIBE_TREE", Who.OPERATORS, (client, server) -> get(client, "restore")),
                 way(
                         "path REMOVE_RESERVED",
-                        Who.OPERATORS,
+                        Who.REMOVERS,
                         (client, server) -> delete(client, ROOT + "/tree"),
                         Code.NONODE),
                 way("path RESTORE", Who.OPERATORS, (client, server) -> set(client, "restore", "1"), Code.NONODE));

@@ -222,14 +222,14 @@ final class TenantsTest {
         after.awaitRounds();
         before.awaitRounds();
         assertThat(operator("tenant", "show", "busy"))
-                .contains("connections  2, of which 1 have only the old password", "127.0.0.1");
+                .contains("connections  2, 1 of them with only the old password", "127.0.0.1");
         assertThat(refusal("tenant", "rotate", "busy", "--finish"))
                 .contains("still in use on 1 connection from 127.0.0.1");
         assertThat(refusal("tenant", "rotate", "busy")).contains("not finished");
         before.stop();
         soon().await(
                         "the end of the old client",
-                        () -> operator("tenant", "show", "busy").contains("of which 0"));
+                        () -> operator("tenant", "show", "busy").contains(" 0 of them"));
         operator("tenant", "rotate", "busy", "--finish");
         after.awaitRounds();
         after.stop();

@@ -190,6 +190,11 @@ final class WaysInTest {
                                 wrong.add(way.name() + " as " + caller + " with " + grants.get(caller) + ": " + fault));
             }
         }
+        assertThat(HttpWays.send(Caller.ADMINISTRATOR, server, "GET /v1/znodes/?children=data", "")
+                        .text())
+                .as("a listing above a grant")
+                .contains("solr")
+                .doesNotContain("kafka", SECRET);
         return wrong;
     }
 
@@ -208,9 +213,10 @@ final class WaysInTest {
             case OWNERS ->
                 grant.equals(KAFKA + " cdrwa")
                         || (grant.equals(KAFKA + " rw") && way.name().matches(SETS_DATA));
-            case USERS_OF_ROOT, FINDERS -> false;
+            case USERS_OF_ROOT -> way.name().endsWith("with the data of children");
+            case FINDERS -> false;
             case TRUSTED_OPERATORS -> !way.name().matches("path PAST|route GET /v1/(log|past)/.*");
-            case NOBODY, SUPER_USER, NAMED_OPERATORS, OPERATORS, EVERYBODY -> true;
+            case NOBODY, SUPER_USER, NAMED_OPERATORS, OPERATORS, REMOVERS, EVERYBODY -> true;
         };
     }
 

@@ -11,6 +11,8 @@ enum Who {
     /** Those that may use the past and limits. Neither ACLs nor its address make a caller one. */
     TRUSTED_OPERATORS,
     OPERATORS,
+    /** Operators that pass the ACL of {@code /zookeeper/paddock}, which is read-only once it holds access rules. */
+    REMOVERS,
     /** Those with all permissions on {@code /kafka}. */
     OWNERS,
     /** Those that may read {@code /kafka}. */
@@ -27,6 +29,7 @@ enum Who {
         return switch (this) {
             case NOBODY -> false;
             case SUPER_USER -> caller == Caller.SUPER_USER;
+            case REMOVERS -> (server.listsOperators() ? SUPER_USER : OPERATORS).include(caller, server);
             case OPERATORS ->
                 server.listsOperators()
                         ? Set.of(Caller.SUPER_USER, Caller.LISTED_OPERATOR).contains(caller)
