@@ -23,6 +23,9 @@ final class HttpRows {
 
     /** A new operation belongs here or in a row. */
     static final List<String> OTHER_OPERATIONS = List.of(
+            "addTenant",
+            "beginRotation",
+            "changeTenant",
             "closeLease",
             "createZnode",
             "deleteLimit",
@@ -30,12 +33,14 @@ final class HttpRows {
             "downloadBackup",
             "endSession",
             "findZnodes",
+            "finishRotation",
             "followChanges",
             "listBackups",
             "listLimits",
             "listRevisions",
             "listServers",
             "listSessions",
+            "listTenants",
             "listWatchers",
             "openLease",
             "putAcl",
@@ -47,8 +52,10 @@ final class HttpRows {
             "readLog",
             "readLogin",
             "readSession",
+            "readTenant",
             "readTop",
             "readZnode",
+            "removeTenant",
             "renewLease",
             "runTransaction",
             "saveBackup");
