@@ -5,12 +5,12 @@ import io.paddock.server.config.AdminServerSettings;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.request.wire.FourLetterCommand;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.EnumSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -90,7 +90,8 @@ public final class AdminPages {
             return Page.json(403, json(name, Answer.error(reason)).orElseThrow());
         }
         if (admitsClients && AdminCommand.of(name).filter(CHANGES::contains).isPresent()) {
-            String reason = "The certificates of clients open this port, so its commands change nothing. Use JMX instead.";
+            String reason =
+                    "The certificates of clients open this port, so its commands change nothing. Use JMX instead.";
             return Page.json(403, json(name, Answer.error(reason)).orElseThrow());
         }
         Answer answer = AdminCommand.of(name)
