@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides who is an operator, for every way into the server: the super user, a reader of the data directory, and the
- * identities in {@code paddock.operators}. Without that setting, a client with all permissions on every znode outside {@code /zookeeper} is
+ * Decides who is an operator, for every way into the server: the super user and the identities in {@code
+ * paddock.operators}. Without that setting, a client with all permissions on every znode outside {@code /zookeeper} is
  * one too, because it could do the same with ordinary requests. That is not true of the past and of limits, so it is
  * {@linkplain Sender#isTrusted trusted} only with {@code paddock.operators=acls}. The address of a client earns it
  * nothing, because the clients of a tunnel or a sidecar look local too.
@@ -93,7 +93,11 @@ public final class OperatorRights {
         if (identities.stream().anyMatch(AccessPolicy::isSuper)) {
             return Rights.SUPER;
         }
-        return rules.isOperator(identities) ? Rights.LISTED : Rights.NONE;
+        // The shell presents this identity unasked, so it must open no ACL.
+        List<Identity> chosen = identities.stream()
+                .filter(identity -> !identity.equals(AccessPolicy.DATA_READER))
+                .toList();
+        return rules.isOperator(chosen) ? Rights.LISTED : Rights.NONE;
     }
 
     private Sender byAcls(List<Identity> identities) {

@@ -3,6 +3,7 @@ package io.paddock.server.admin.operations;
 import io.paddock.acl.Identity;
 import io.paddock.server.request.state.TreeGrants.Grant;
 import io.paddock.server.request.wire.Call;
+import io.paddock.server.security.auth.AccessPolicy;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,7 +21,7 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
         UNTRUSTED_ACLS("acls"),
         /** It has all permissions on every znode, and {@code paddock.operators=acls} trusts such clients. */
         ACLS("acls"),
-        /** {@code paddock.operators} lists it, or it can read the data directory, which has all data. */
+        /** {@code paddock.operators} lists it. */
         LISTED("listed"),
         SUPER("super");
 
@@ -46,9 +47,12 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
         return rights != Rights.NONE;
     }
 
-    /** Returns whether the client may use the past, tenants and limits, and see the users of other clients. */
+    /**
+     * Returns whether the client may use the past, tenants and limits, and see the users of other clients. A reader of the data
+     * directory may do so even if it is no operator, because that directory has all data.
+     */
     public boolean isTrusted() {
-        return isNamed() || rights == Rights.ACLS;
+        return isNamed() || rights == Rights.ACLS || identities.contains(AccessPolicy.DATA_READER);
     }
 
     boolean maySend(Call.Operate wanted) {

@@ -44,9 +44,9 @@ public enum ReservedRequest {
 
     /** The clients that may send a request. */
     public enum Senders {
-        /** Super users, listed operators and the readers of the data directory. */
+        /** Super users and listed operators. */
         NAMED,
-        /** Those, and all operators with {@code paddock.operators=acls}. */
+        /** Those, the readers of the data directory, and all operators with {@code paddock.operators=acls}. */
         TRUSTED,
         OPERATORS,
         /** Every client. The ACLs of the znodes decide what it gets. */

@@ -50,7 +50,7 @@ public record AccessPolicy(
         return identity.scheme().equals(AclScheme.SUPER) && !identity.equals(UNCHECKED);
     }
 
-    /** Returns whether an identity makes its client an operator by itself. */
+    /** Returns whether no access rule restricts the client of an identity. */
     public static boolean isPrivileged(Identity identity) {
         return isSuper(identity) || identity.equals(DATA_READER);
     }

@@ -211,7 +211,7 @@ final class OperatorRuleTest {
             }
             boolean isOperatorByAcls = isOpen && !setting.equals(LISTED);
             boolean isTrustedByAcls = isOperatorByAcls && setting.equals("acls");
-            assertThat(admitted(HERE, proof(secret))).isEqualTo(expected(true, true, true));
+            assertThat(admitted(HERE, proof(secret))).isEqualTo(expected(isOperatorByAcls, true, false));
             assertThat(admitted(ELSEWHERE, proof(secret)))
                     .as("a proof from another address")
                     .isEqualTo(expected(isOperatorByAcls, isTrustedByAcls, false));
