@@ -275,8 +275,10 @@ final class HttpWays {
         return Stream.concat(
                         others,
                         ADMIN_PAGES.stream()
-                                .map(name ->
-                                        page("admin " + name, Gate.HTTP_PORT, "/commands/" + name + "?traceMask=306")))
+                                .map(name -> page(
+                                        "admin " + name,
+                                        name.matches(".*reset|set_.*") ? Gate.PLAIN_PORT : Gate.HTTP_PORT,
+                                        "/commands/" + name + "?traceMask=306")))
                 .toList();
     }
 

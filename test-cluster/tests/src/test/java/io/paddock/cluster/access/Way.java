@@ -13,7 +13,9 @@ record Way(String name, Gate gate, Who who, boolean showsSecret, Attempt attempt
         NONE,
         /** The certificate that {@code admin.needClientAuth} requires. */
         HTTP_PORT,
-        /** That, and a password or a certificate. */
+        /** The port must not accept the certificates of clients, as it does here if it needs any. */
+        PLAIN_PORT,
+        /** The certificate, and a password or a certificate. */
         HTTP_LOGIN
     }
 
@@ -38,6 +40,7 @@ record Way(String name, Gate gate, Who who, boolean showsSecret, Attempt attempt
         boolean passes = switch (gate) {
             case NONE -> true;
             case HTTP_PORT -> reachesPort;
+            case PLAIN_PORT -> !server.needsCertificates();
             case HTTP_LOGIN ->
                 reachesPort && (server.needsCertificates() || caller.login().isPresent());
         };

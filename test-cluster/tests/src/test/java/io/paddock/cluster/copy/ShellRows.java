@@ -13,13 +13,12 @@ import java.util.List;
 final class ShellRows {
     /** A new command belongs here or in a row. {@code snapshot save} is a part of the rows of {@code export --from}. */
     static final List<String> OTHER_COMMANDS = List.of(
-            " ",
-            " edit elect exit expire-session find get getAcl getAllChildrenNumber getEphemerals grep health",
-            " help history listquota lock log ls ls2 move-leader plan printwatches purge put pwd quit reconfig redo",
-            " removewatches rm rmr set setAcl setquota snapshot stat status sync top tree txn upgrade version",
-            " wait-for watch whoami acl limit locks sessions",
-            "4lw access addauth addWatch cd close completion config connect create delete deleteall delquota diff du",
-            "tenant");
+            ("4lw access addauth addWatch cd close completion config connect create delete deleteall delquota diff du"
+                            + " edit elect exit expire-session find get getAcl getAllChildrenNumber getEphemerals grep health"
+                            + " help history listquota lock log ls ls2 move-leader plan printwatches purge put pwd quit reconfig redo"
+                            + " removewatches rm rmr set setAcl setquota snapshot stat status sync top tree txn upgrade version"
+                            + " wait-for watch whoami acl limit locks sessions tenant")
+                    .split(" ", -1));
 
     private final EmbeddedShell user;
 
