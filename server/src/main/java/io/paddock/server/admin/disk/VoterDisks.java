@@ -53,6 +53,7 @@ final class VoterDisks {
         boolean isAnyFull = ownSpareBytes < 0 || voters.values().stream().anyMatch(voter -> voter.spareBytes < 0);
         Duration usualAge = logBytes == lastLogBytes ? IDLE_AGE : WRITING_AGE;
         lastLogBytes = logBytes;
+        boolean isLed = hasLeader.getAsBoolean();
         List<Integer> full = new ArrayList<>();
         List<Integer> withRoom = new ArrayList<>();
         for (int id : quorum.voters()) {
@@ -60,13 +61,12 @@ final class VoterDisks {
                 (ownSpareBytes < 0 ? full : withRoom).add(id);
                 continue;
             }
-            Voter voter = voters.computeIfAbsent(id, unknown -> new Voter());
-            if (hasLeader.getAsBoolean()) {
+            Voter voter = voters.computeIfAbsent(id, unknown -> new Voter(isLed));
+            // Without a leader, this server takes no writes, and its TLS handshakes would delay the election. It keeps
+            // the last answers: an election says nothing about the disks.
+            if (isLed) {
                 CompletionStage<?> _ = statuses.recent(id, voter.ageMax(isAnyFull ? FULL_AGE : usualAge, logBytes))
                         .whenComplete((status, failure) -> voter.take(status));
-            } else {
-                // This server takes no writes, and its TLS handshakes would delay those that find a leader.
-                voter.answers = false;
             }
             if (voter.spareBytes < 0) {
                 full.add(id);
@@ -88,8 +88,12 @@ final class VoterDisks {
     /** The thread that completes a request writes the volatile fields. */
     private static final class Voter {
         private volatile long spareBytes;
-        private volatile boolean answers = true;
+        private volatile boolean answers;
         private long askedLogBytes;
+
+        Voter(boolean answers) {
+            this.answers = answers;
+        }
 
         Duration ageMax(Duration age, long logBytes) {
             if (answers && spareBytes >= 0 && logBytes - askedLogBytes > spareBytes / SPARE_PARTS) {

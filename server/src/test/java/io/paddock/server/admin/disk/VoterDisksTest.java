@@ -124,6 +124,32 @@ final class VoterDisksTest {
     }
 
     @Test
+    void anElectionRejectsNoWriteWhileAQuorumHasRoom() {
+        fill(2);
+        assertThat(voters.blocking(QUORUM, 1, 0)).isEmpty();
+
+        hasLeader = false;
+
+        assertThat(voters.blocking(QUORUM, 1, 0)).isEmpty();
+    }
+
+    @Test
+    void aRejectionLastsOnceTheDeathOfTheLeaderHasCausedIt() {
+        fill(2);
+        assertThat(voters.blocking(QUORUM, 1, 0)).isEmpty();
+        answers.put(3, CompletableFuture.failedFuture(new IOException("down")));
+
+        hasLeader = false;
+        List<Integer> duringElection = voters.blocking(QUORUM, 1, 0);
+        hasLeader = true;
+        List<Integer> afterElection = voters.blocking(QUORUM, 1, 0);
+        nowSeconds++;
+
+        assertThat(afterElection).containsAll(duringElection);
+        assertThat(voters.blocking(QUORUM, 1, 0)).containsExactly(2);
+    }
+
+    @Test
     void aServerWithoutALeaderAsksNobody() {
         hasLeader = false;
 
