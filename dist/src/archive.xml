@@ -17,6 +17,8 @@
         <include>SECURITY.md</include>
         <include>raft/README.md</include>
         <include>raft/ratis-upstream/README.md</include>
+        <include>test-cluster/README.md</include>
+        <include>test-cluster/tests/README.md</include>
         <include>conf/**</include>
         <include>docs/**</include>
         <include>examples/java/src/**</include>

@@ -1,6 +1,6 @@
 /**
  * Decides where a server looks for the others, and which of their addresses belong in the log. It knows no socket, file
- * or clock. docs/internals/addresses.md is its specification.
+ * or clock. docs/internals/admission.md#addresses is its specification.
  */
 @NullMarked
 package io.paddock.server.ensemble.address;

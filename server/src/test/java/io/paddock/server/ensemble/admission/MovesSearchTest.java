@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Moves servers in the model of admission, and checks the properties in docs/internals/addresses.md. */
+/** Moves servers in the model of admission, and checks the properties in docs/internals/admission.md#the-search. */
 final class MovesSearchTest {
     private static final int RUNS = Integer.getInteger("paddock.moves.runs", 150);
     private static final int EVENTS = 8;

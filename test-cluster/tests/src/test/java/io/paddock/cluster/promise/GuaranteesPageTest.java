@@ -16,15 +16,11 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks that CI guards the promises in docs/internals/promises.md and the vulnerabilities in
- * docs/internals/reliability.md.
- */
+/** Checks that CI guards the promises and the vulnerabilities that test-cluster/tests/README.md lists. */
 @Tag("short")
 final class GuaranteesPageTest {
     private static final Path ROOT = Path.of("..", "..");
-    private static final Path PAGE = ROOT.resolve("docs/internals/promises.md");
-    private static final Path RELIABILITY = ROOT.resolve("docs/internals/reliability.md");
+    private static final Path PAGE = ROOT.resolve("test-cluster/tests/README.md");
     /** A test class with or without a method, or only a method of the last named class. */
     private static final Pattern NAME = Pattern.compile("`([A-Z]\\w*Test)?(?:\\.(\\w+))?`");
 
@@ -39,8 +35,7 @@ final class GuaranteesPageTest {
     @BeforeAll
     static void read() throws IOException {
         tests = DeclaredTests.below(ROOT);
-        promises = new ArrayList<>(promisesIn(PAGE, "\\| (?!promise ).*"));
-        promises.addAll(promisesIn(RELIABILITY, "\\| CVE-.*"));
+        promises = promisesIn(PAGE, "\\| (?!promise |vulnerability ).*");
     }
 
     @Test
