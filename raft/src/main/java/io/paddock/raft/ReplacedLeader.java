@@ -1,7 +1,7 @@
 package io.paddock.raft;
 
 /**
- * A leader that was alive, and that this server has helped to replace (docs/decisions/0026).
+ * A leader that was alive, and that this server has helped to replace.
  *
  * @param server its id
  * @param failure what this server had noticed

@@ -24,7 +24,7 @@ public interface ReplicatedState {
 
     /**
      * Applies an entry. The array belongs to the log and must not be changed. This server's log may not have flushed the
-     * entry yet (docs/decisions/0028), so the state must call {@link RaftNode#awaitDurable} before it stores the effects.
+     * entry yet, so the state must call {@link RaftNode#awaitDurable} before it stores the effects.
      */
     void apply(byte[] entry, long term, long index);
 

@@ -3,7 +3,7 @@ package io.paddock.raft;
 import java.util.OptionalInt;
 
 /**
- * Why this server does not serve while the ensemble goes on (docs/decisions/0026).
+ * Why this server does not serve while the ensemble goes on.
  *
  * @param cause what does not work
  * @param leader the leader, if this server knows it

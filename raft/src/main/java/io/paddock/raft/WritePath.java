@@ -2,7 +2,7 @@ package io.paddock.raft;
 
 /**
  * The way of writes and session reports to the leader, which lies outside Raft. Raft asks for it to judge the progress of
- * the leader and of this server (docs/decisions/0026). Any thread may call the methods, and none may wait.
+ * the leader and of this server. Any thread may call the methods, and none may wait.
  */
 public interface WritePath {
 

@@ -20,6 +20,21 @@ import java.util.LongSummaryStatistics;
  *
  * <p>From {@link FormatFeature#COST_LIMITS} on, the outcomes of requests depend on these numbers and on where {@link CostMeter} adds them.
  * Changing either requires a new format. They depend on no cache, heap or setting.
+ *
+ * <p>A request of a few bytes can take much memory, for example by deleting a subtree, and an entry that exhausts the heap
+ * does so on every server, at every start. So a full entry <i>postpones</i> its remaining requests. Their server sends
+ * them again, and clients notice only a delay. The end of a session cannot be rejected, so it deletes as many ephemerals
+ * as fit, and is postponed too. If its server dies meanwhile, the leader expires the session.
+ *
+ * <p>These alternatives were rejected:
+ *
+ * <ul>
+ *   <li>Only an estimate before the log: it needs the disk, and entries in progress change the state.
+ *   <li>Rejecting the writes after a costly one: clients would get errors because of other clients.
+ *   <li>Storing an entry in parts: a checkpoint could contain half an entry.
+ *   <li>A limit for the ephemerals of a session: existing sessions may have more, and other clients can lengthen their
+ *       ACLs.
+ * </ul>
  */
 public final class Cost {
 

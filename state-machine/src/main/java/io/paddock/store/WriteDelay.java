@@ -6,6 +6,13 @@ import java.util.concurrent.TimeUnit;
 /**
  * How long a client must wait after its writes, so that the store keeps up. RocksDB's own delay would hold up the log's
  * entries for many seconds, and so every client. Immutable; times are by a monotonic clock.
+ *
+ * <p>The delay covers each reason for RocksDB's stalls: files in level 0, pending compaction bytes and full memtables. The
+ * store uses no write buffer manager. The delay also covers unwritten generations, which pile up during a checkpoint.
+ *
+ * <p>Each server delays its own connections, and one whose clients write megabytes reads the delays of the other voters
+ * from their status. The leader cannot delay forwarded batches instead, because a batch mixes the writes of all clients of
+ * a server.
  */
 final class WriteDelay {
     /*

@@ -11,8 +11,7 @@ import java.util.stream.Stream;
  * much as several together.
  *
  * <p>The needed followers are determined again for each entry, by the ends of their logs. A follower that falls behind
- * or fails is no longer counted, and another one that was waiting gets everything at once. Thread-safe. See
- * docs/decisions/0009.
+ * or fails is no longer counted, and another one that was waiting gets everything at once. Thread-safe.
  */
 final class BatchedFollowers {
 

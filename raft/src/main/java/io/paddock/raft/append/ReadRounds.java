@@ -19,9 +19,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Answers questions for a read index while this server leads. It answers once a quorum is known to have had no later term
- * after the reads arrived: this server, the one that asks, and those that accept a request that was sent after the
- * question. See docs/decisions/0007. Thread-safe, and takes none of Ratis' locks.
+ * Answers questions for a read index (Raft thesis, 6.4) while this server leads. A server that has applied the entry at
+ * that index can answer a linearizable read. This writes nothing and trusts no clock. Ratis' own linearizable reads are
+ * not used, because a leader that was replaced while it was paused answered them with old data.
+ *
+ * <p>The index is the higher of the leader's commit index and its fsynced index, because a follower can commit first
+ * ({@link EarlyCommit}). A leader that is not ready names the end of its log.
+ *
+ * <p>The leader answers once a quorum is known to have had no later term after the reads arrived: this server, the one
+ * that asks, and those that accept a request that was sent after the question. So a read takes one round trip with three
+ * voters, and two at an observer or at a follower among five voters.
+ *
+ * <p>Thread-safe, and takes none of Ratis' locks.
  */
 public final class ReadRounds {
     /** A server repeats its question until it gets an answer, so further ones can be dropped. */

@@ -13,11 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The reads of this server that wait for a read index, and then until that entry is applied (docs/decisions/0007). Those
+ * The reads of this server that wait for a read index, and then until that entry is applied. Those
  * that arrive before the next question share it. Thread-safe.
  *
  * <p>Its own thread asks, so that no caller waits for a socket. It asks again as long as a read waits: the question may be
  * lost, and the next leader's log may never reach the index.
+ *
+ * <p>The question travels on the connection of the log, whose failure the servers notice anyway. {@link ReadRounds}
+ * answers it.
  */
 public final class WaitingReads {
     private static final long REPEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -4,8 +4,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Decides whether this server's disk cannot keep up (docs/decisions/0028). It counts only committed entries that are not on
- * this disk, so a quorum without this server is ahead of it.
+ * Decides whether this server's disk cannot keep up. Its <i>backlog</i> is the committed entries that are not on this
+ * disk, so a quorum without this server is ahead of it.
+ *
+ * <p>The server neither leads nor serves while the backlog is older than the progress timeout on a leader, or twice that
+ * timeout elsewhere. Twice the time that the quorum took adds to both limits, so that equally slow disks depose nobody.
+ *
+ * <p>A backlog is large at 8 MiB, or at a 32nd of the heap if that is less. A leader with a large backlog resigns after
+ * 0.4 s. At twice that size, commits wait for its disk, so that its stop does not take ever longer.
+ *
+ * <p>Moving the leadership to a faster disk could not replace the backlog: that needs seconds of evidence, and helps
+ * neither with a short stall nor the clients of a follower.
  *
  * <p>Has no clock: the caller reports how much time has passed. Not thread-safe.
  */

@@ -42,7 +42,15 @@ import org.slf4j.LoggerFactory;
  * <p>This is a pre-vote with better evidence than silence. Ratis' own would be refused, because the voters have just heard
  * from the leader. Until the quorum agrees, this server goes on following, so a wrong suspicion does no harm.
  *
- * <p>Thread-safe. See docs/decisions/0010 and 0026.
+ * <p>A follower that has this evidence asks the other voters. Each confirms if it has the same evidence about the same
+ * leader and term, and its log is not longer. Raft's voting rules are unchanged. Without evidence, as after a power loss,
+ * the election timeout decides. If the network breaks between the confirmations and the votes, one more change of leader
+ * may follow.
+ *
+ * <p>A shorter election timeout would not do: garbage collections and slow disks would cause elections. Nor would an
+ * election without asking: a follower that has lost only its own connection would replace a healthy leader.
+ *
+ * <p>Thread-safe.
  */
 public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
 

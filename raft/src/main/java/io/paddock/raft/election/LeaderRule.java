@@ -8,8 +8,27 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
- * Decides whether the leader has failed, as far as this server knows: it has been silent on a port, or has committed
- * nothing while this server waited only for it. One server's verdict deposes nobody (docs/decisions/0026).
+ * Decides whether the leader has failed, as far as this server knows. One server's verdict deposes nobody. With <i>T</i>
+ * for {@link io.paddock.raft.RaftTimeouts#progressMs}, the leader has failed in two cases:
+ *
+ * <ul>
+ *   <li>One of its two ports does not answer for <i>T</i> beyond the usual quarter tick. The first TLS handshake with a
+ *       new leader gets a tick before it counts as silence, because all followers connect at once.
+ *   <li>A write waits, and nothing is committed for <i>T</i>. That clock stops while this server fsyncs or applies, and
+ *       restarts while a large write travels or the leader queues the events of an entry. The leader also gets twice the
+ *       time that this server needed for the same entries.
+ * </ul>
+ *
+ * <p>If both cases hold at once, half a tick suffices. Once three connections in a row have broken while the same write
+ * waited, the peer port counts as unanswered until that write is applied. So a quorum of such followers replaces the
+ * leader, even if its link has just recovered.
+ *
+ * <p>Idle voters have no evidence, so a follower alerts them after <i>T</i>/6. Each of them then tries a new connection,
+ * and a write without effects that is longer than any packet. Both must succeed within <i>T</i> too.
+ *
+ * <p>The replaced leader gets no pre-vote for 2 <i>T</i>, and no transfer of the leadership for a minute. If a new leader
+ * fails before it has worked for <i>T</i> without a delay of <i>T</i>/2, its successor gets twice as long, so that equally
+ * slow servers settle on one leader.
  *
  * <p>Has no clock: the caller reports how much time has passed. Not thread-safe.
  */

@@ -1,8 +1,20 @@
 package io.paddock.raft.election;
 
 /**
- * Decides whether the ensemble has left this server behind: others have applied entries while it has applied none, it lags
- * far behind them, or its sessions are not reported to a leader that could expire them (docs/decisions/0026).
+ * Decides whether the ensemble has left this server behind, so that it must send its clients away. With <i>T</i> for
+ * {@link io.paddock.raft.RaftTimeouts#progressMs}, that is so in three cases:
+ *
+ * <ul>
+ *   <li>The server has applied nothing for 2 <i>T</i> since its leader got ahead of it, plus twice the time that the
+ *       leader needed, or it lags by 10 s. The first clock stops while the events and replies of an entry are being
+ *       queued.
+ *   <li>The server has not heard both ports of a leader for 2 <i>T</i>, so its sessions are not reported to a leader that
+ *       could expire them. It must have known of that leader for half a second, in which a returning link reconnects.
+ *   <li>Its timer or its batcher has not run for 2 <i>T</i>, or an event loop has not run for 3 s longer than that.
+ * </ul>
+ *
+ * <p>A leader applies this rule with <i>T</i>, compares itself with a quorum of the others, and transfers the leadership.
+ * Two threads evaluate the rule. If both are stuck, the server's lease lapses.
  *
  * <p>Has no clock: the caller reports how much time has passed. Not thread-safe.
  */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The addition of a leader to each AppendEntries request. See docs/decisions/0017 and 0026.
+ * The addition of a leader to each AppendEntries request. {@code EarlyCommit} and {@code ServiceRule} explain its use.
  *
  * @param committable the follower may commit the entries up to this index once it has acknowledged them in this term
  * @param lastIndex the end of the leader's log

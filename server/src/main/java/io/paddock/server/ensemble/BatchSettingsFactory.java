@@ -9,7 +9,7 @@ public final class BatchSettingsFactory {
 
     private static final int REQUESTS_MAX = 1000;
 
-    /** The next entry is larger if it waits for this one, and carries its commit notification (decision 9). */
+    /** The next entry is larger if it waits for this one, and carries its commit notification. */
     private static final int ENTRIES_IN_FLIGHT_MAX = 1;
 
     private BatchSettingsFactory() {}

@@ -16,7 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays a stop until the other servers have a quorum without this one. See docs/decisions/0018-changes-of-size.md.
+ * Delays a stop until the other servers have a quorum without this one. A StatefulSet knows nothing of quorums: it deletes
+ * all surplus pods at once, and a healthy pod while another is down. So the server waits until a majority has caught up
+ * under another leader, and no membership change is in progress.
+ *
+ * <p>A stop and a membership change are both announced before servers are counted, so if two happen at once, one sees the
+ * other. A killed server does not wait. A stopping server gives up after its timeout; with {@code
+ * paddock.stopKeepsQuorum}, it does so only if all voters that serve are stopping. It does not remove itself from the
+ * membership, because it cannot distinguish a restart from a removal.
  *
  * <p>The thread that stops the server calls {@link #await}. Any thread may call {@link #intent}.
  */

@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves ZooKeeper's {@code version-2} aside once Paddock serves, so that a backup job cannot take old data for current data.
+ * The name itself must go, because {@code tar} and {@code cp} succeed with anything of that name, even a broken link.
  *
  * <p>Until this server has served, ZooKeeper's files may be the best copy, and a rollback continues with them. Afterwards a
  * rollback writes new files from Paddock's data. So the files stay until the server has served and its takeover has ended.

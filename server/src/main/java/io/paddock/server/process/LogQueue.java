@@ -23,12 +23,18 @@ import org.apache.logging.log4j.status.StatusLogger;
 /**
  * Writes the log of this process on a thread of its own, so that no other thread waits for a disk or a pipe, however the
  * operator has configured Log4j. If too many messages wait, it drops and counts new ones. Thread-safe.
+ *
+ * <p>A server often logs to its data disk. A leader that blocks while it warns about that disk cannot resign, and its
+ * heartbeats prevent an election. The bound of the queue is in bytes, because a message can contain a long path.
+ *
+ * <p>An {@code Async} appender in {@code conf} would miss the configurations of operators, and reports a full queue from
+ * the thread that logs. Log4j's asynchronous loggers need another library, and limit only the number of messages.
  */
 public final class LogQueue {
 
     /*
      * The first filter of each configured logger diverts its events into one queue. That queue's thread hands them to the
-     * same logger again, and then the filter lets them pass. See docs/decisions/0025-log-queue.md.
+     * same logger again, and then the filter lets them pass.
      */
 
     /** The limit for the heap of waiting messages. */

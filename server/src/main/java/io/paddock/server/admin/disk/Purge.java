@@ -32,6 +32,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Carries out a {@link ControlRecord.Purge} on this server. Only the end is recorded, so it begins again after a
  * failure or a restart. One thread calls {@link #step}; the other methods are thread-safe.
+ *
+ * <p>A deleted value stays in log segments, tables, checkpoints and the change feed, all of which go only as whole files.
+ * Removing single values would change committed entries, and so the outcome of a replay. Encrypting each znode with its
+ * own key would slow every write.
+ *
+ * <p>The record numbers each purge, so a server that was down learns of it too. The server ends its open segment, rewrites
+ * its store, and makes a snapshot. It checks that no earlier segment or checkpoint remains, and only then records the
+ * number. After a snapshot from another server, it purges again, because the sender may not have finished.
  */
 public final class Purge {
 

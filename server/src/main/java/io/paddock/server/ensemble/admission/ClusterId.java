@@ -1,6 +1,6 @@
 package io.paddock.server.ensemble.admission;
 
-/** The rules for cluster IDs, see docs/decisions/0016-histories.md. */
+/** The rules for cluster IDs, see docs/internals/admission.md#cluster-ids. */
 public final class ClusterId {
     /** Stands for data without an ID and without transactions. */
     public static final long NONE = 0;

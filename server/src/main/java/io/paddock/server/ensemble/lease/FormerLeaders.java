@@ -24,6 +24,12 @@ import java.util.function.LongSupplier;
  *   <li>After that, or when it has reported steadily for {@code syncLimit}, it is an ordinary follower again.
  * </ul>
  *
+ * <p>Each restart takes effect a tick after its cause is known. A process has ended if its port refuses connections, or if
+ * it reports that it stops or has restarted. Short outages without time to rejoin look like a long absence, so the direct
+ * predecessor stays watched if it returns within three times {@code syncLimit} of its loss. If a former leader returns
+ * before {@code syncLimit}, the clocks go on. But if its absence was long enough to disconnect a client that had missed no
+ * ping, the clock of that client restarts once, because ZooKeeper's leader would have served it.
+ *
  * <p>Only a leader gets reports, so it passes this knowledge to its successor. The successor expires nothing before that, because
  * it watches the sender. A process that ends takes its knowledge along, so each server also remembers whom it has followed:
  *
@@ -31,6 +37,13 @@ import java.util.function.LongSupplier;
  *   <li>If a former leader's process ends, the recent leaders before it count as heard until then, and are watched again.
  *   <li>A leader whose process has seen no other leader uses the memory of its followers.
  * </ul>
+ *
+ * <p>The first of these two rules leaves out the leaders whose end this server has seen, and those that it lost more than
+ * six times {@code syncLimit} ago: a server that is gone for good must not delay the locks at each later crash.
+ *
+ * <p>The times travel as ages with the session id 0. Followers send their memory with their first reports in a term, with
+ * 2<sup>48</sup> added to each server id. A leader of 0.7.0 skips all these ages. So the rule holds whenever the leaders
+ * since the outage run a later release, and a process that has followed the lost leader takes part in the election.
  *
  * <p>All this only delays expiries, so it cannot shorten the margin of a lock.
  *

@@ -1,7 +1,8 @@
 package io.paddock.server.ensemble.lease;
 
 /**
- * The rule that warns a client before its session can expire. docs/decisions/0027 derives the margins. All times are in ms.
+ * The rule that warns a client before its session can expire. All times are in ms.
+ * docs/internals/architecture.md#leases derives the margins.
  *
  * @param tickMs {@code tickTime}
  * @param syncLimitMs the setting of that name, converted from ticks

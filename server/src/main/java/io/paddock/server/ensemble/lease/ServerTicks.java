@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Knows the longest {@code tickTime} of all members. A server with a longer tick keeps its clients for longer after it is cut
  * off, so a leader must know that tick even if it has never reached that server. Each server therefore exchanges what it
- * knows with all others when it starts, and again when it learns of a longer tick. Thread-safe.
+ * knows with all others when it starts, and again when it learns of a longer tick. A follower does that before it asks for its
+ * first lease. Thread-safe.
  */
 public final class ServerTicks {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTicks.class);

@@ -24,6 +24,10 @@ import java.util.function.LongSupplier;
  * are applied. That also excludes the time in which the leader's process was suspended. The servers report only the silence
  * that they have not caused, see {@link io.paddock.server.request.ClientSilence}.
  *
+ * <p>If the leader's own lease has lapsed, each session gets its timeout and half a tick from the renewal. A shorter
+ * outage only stops the clock. If it restarted the clock, disks that stall again and again would keep a dead client's lock
+ * for ever.
+ *
  * <p>A new leader starts each session from its full timeout, until its server reports its {@link SessionSilences age}. The
  * absence of {@link FormerLeaders} can delay an expiry further.
  *

@@ -16,6 +16,27 @@ import java.util.Objects;
  * <p>A leader counts by itself, and needs these ages in two cases: it is new, or this server has not read its sockets. A lack of
  * leases alone is never reported, or a sick server could keep the locks of dead clients for ever.
  *
+ * <p>An <i>age</i> grows only between two leases of one term that are at most a tick apart. It starts again if the lease
+ * has lapsed: once for each sign of life, or each time after {@code syncLimit}. The server reports an age in these cases,
+ * until the leader has answered:
+ *
+ * <ul>
+ *   <li>The leader has not heard the client in its term, and the age exceeds half of the timeout. The age replaces the
+ *       timeout that the leader has presumed, but leaves a tick from the election for a waiting handshake. No other age
+ *       shortens a session, and only the connection that owns the session counts.
+ *   <li>An event loop or the process has stopped, and the client had missed no ping. The clock stands at least until it
+ *       counts from the beginning of that stop, because the client may have got an event just then. A loop that stays
+ *       stuck does not hold the clock for longer.
+ * </ul>
+ *
+ * <p>A late request can move a session away from its client, whose server then serves it for as long as that server may
+ * lag. So the age of a resumed session starts that much later, 10 s by default, unless its client is heard more than a
+ * tick after the move. A restarted server counts the sessions of its earlier start in the same way, from its first lease.
+ * Their ages count only if they began before the leader's term, and then need no report that covers them.
+ *
+ * <p>An age changes no margin of a lock. It only gives a new leader the knowledge of its predecessor, and the expiry still
+ * needs a report that covers the silence, or the timeout and a tick without a lease of that start.
+ *
  * <p>Thread-safe. The time is an argument, in ms of a monotonic clock.
  */
 final class SessionSilences {

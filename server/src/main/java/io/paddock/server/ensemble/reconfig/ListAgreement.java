@@ -9,8 +9,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides whether enough servers have the leader's {@code server.N} lines for the members to change. See
- * docs/decisions/0018-changes-of-size.md.
+ * Decides whether enough servers have the leader's {@code server.N} lines for the members to change.
+ *
+ * <p>The leader applies its list once all new servers and a majority of the listed voters have it, and no listed server
+ * differs. A leaving server may differ only if a majority of the current voters agrees. Stopping servers are not asked,
+ * because Kubernetes does not update their files. Stopped servers are removed first, so that each step has a majority.
+ *
+ * <p>The membership changes only through Raft, so wrong files cannot create two majorities, and the outdated log of a
+ * removed server cannot win an election. A list without any old server describes a new ensemble.
+ *
+ * <p>The servers follow their files because a list in the template of a StatefulSet would restart every pod. A Helm hook
+ * that sends {@code reconfig} would need the super user's password, and would help neither with upgrades nor outside
+ * Kubernetes. With {@code OrderedReady}, the first pod would have to be ready without a quorum.
  *
  * @param members the current members
  * @param listed the servers in the leader's configuration

@@ -43,7 +43,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Provides the store at a start, and knows whether it is corrupt. See docs/decisions/0015-damaged-stores.md.
+ * Provides the store at a start, and knows whether it is corrupt.
  *
  * <p>The thread that starts the server calls {@link #open}, then admission decides, perhaps for {@link #planSetAside}, and then
  * {@link #state} returns the store for Raft. The methods that are used afterwards are thread-safe.

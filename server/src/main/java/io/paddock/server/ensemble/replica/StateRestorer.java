@@ -32,6 +32,20 @@ import org.slf4j.LoggerFactory;
  * Builds the store for a snapshot that an operator has uploaded, next to the current one. Every server does this when it
  * applies the same log entry, with the same result. The origins stay, and with them the format of the ensemble.
  *
+ * <p>All servers must switch at the same entry, including those that are down. So the shell uploads the file as ordinary
+ * znodes, which replicate like any other data, and one control record makes all servers switch and disconnect their
+ * clients. The {@link RestoreDryRun} has usually built the store by then, so writers do not wait for that. A server
+ * without that store builds it first, while its clients read the old tree.
+ *
+ * <p>The record has no effect if the upload was rejected or has changed since the dry run, so all servers build from
+ * verified bytes. The new store has the position before that entry, but already counts the record as applied, so a crash
+ * before or after the switch makes no difference. The new zxid follows from the time of the log, because nothing else
+ * orders two ensembles that come from the same file.
+ *
+ * <p>The file cannot travel in one command, because an entry has a maximum size. Deleting and creating the znodes would
+ * give them new zxids, times and versions, and would take many transactions. An import on stopped servers would let nobody
+ * read meanwhile, and the operator would have to repeat it on every machine.
+ *
  * <p>Owned by the apply thread, except for {@link #refusal} and {@link #last}.
  */
 public final class StateRestorer {

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * Lets each sync, and each linearizable read, wait until this server has applied every change that any client saw before it
- * arrived (docs/decisions/0007). One before a write of the same connection is answered with that write at the latest.
+ * arrived. One before a write of the same connection is answered with that write at the latest.
  *
  * <p>Guarded by its own lock, which is always taken after the publish lock.
  */

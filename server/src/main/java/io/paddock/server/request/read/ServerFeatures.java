@@ -15,6 +15,10 @@ import java.util.function.Supplier;
  * release or of ZooKeeper may contain a znode with this path. Then only getData and exists return the description, so
  * that an operator can list and delete that znode.
  *
+ * <p>A path works with every existing client, whereas ZooKeeper closes the connection at an unknown request type. A real
+ * znode could not describe the settings of one server. At the paths of ClickHouse's Keeper, the description would make
+ * ClickHouse send Keeper's own requests.
+ *
  * <p>Thread-safe.
  */
 public final class ServerFeatures {

@@ -21,6 +21,9 @@ import java.util.function.Consumer;
  *
  * <p>ClickHouse gets only the {@link KnownErrors errors that it knows}, also without the extensions. That includes older
  * releases, whose handshake has no read-only field, and which may read the API version first.
+ *
+ * <p>ClickHouse never resumes a session, so the dialect need not be replicated. The state machine knows only general
+ * conditional writes, so no outcome depends on the setting of one server.
  */
 public final class Dialect {
 

@@ -6,7 +6,12 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * The extensions of ClickHouse's Keeper that this server offers, and the paths at which ClickHouse discovers them. These
- * paths are not part of the tree. Thread-safe.
+ * paths are not part of the tree, where they would collide with existing data, enter backups, and ignore the settings of
+ * each server. Thread-safe.
+ *
+ * <p>A recursive listing is neither assembled from pages nor cut at a limit, because ClickHouse relies on a complete
+ * listing of one moment. Compression and tracing are not offered, because both replace the framing of every request.
+ * ClickHouse falls back from compression by itself.
  *
  * @param isEnabled the setting {@code paddock.keeperExtensions}
  * @param hasTtl whether TTL znodes are enabled

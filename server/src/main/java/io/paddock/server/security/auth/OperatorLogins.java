@@ -15,10 +15,37 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * The recent passwords of the {@link OperatorSecret}. See docs/decisions/0029-local-operators.md. Thread-safe.
+ * The recent passwords of the {@link OperatorSecret}. Thread-safe.
  *
  * <p>A password in the file works for two periods. Each has a lasting twin that is never written to disk, for those who
  * have logged in by then. Both end by the clock alone, so neither use nor a frozen disk extends them.
+ *
+ * <p>Open ACLs justify only what ordinary requests could do too, which excludes the log archive and limits. And the access
+ * of an administrator must not depend on the ACLs of applications. So the server trusts the readers of its data directory,
+ * which has all data anyway. The holder of a password is a super user, because a restore needs permissions on znodes. The
+ * shell sends the password only with {@code --operator}, so that ACLs apply to everyday commands. The file lists the
+ * addresses of the server, so no other program can make the shell send it elsewhere.
+ *
+ * <p>For the log archive and limits, the shell sends a <i>proof</i> by itself, in a session of its own: an HMAC of the
+ * client's address, with the password as its key. The proof makes a client trusted, but passes no ACL, and is worthless
+ * from another address. For the console, the server writes the password into a second private file, which redirects a
+ * browser. So a start prints no secret, and what it prints stays valid.
+ *
+ * <p>A password expires, so a copy of the volume soon has none that works, and readers of backups cannot write. A frozen
+ * disk therefore locks local operators out until it thaws. On a full disk, the server overwrites the file in place.
+ *
+ * <p>An address earns no trust, and neither does the owner of a socket: a tunnel or a sidecar may run on the server's
+ * machine, and as its user. Accepting the password only from local addresses would exclude the console behind a proxy. A
+ * Unix socket would serve neither ZooKeeper's client nor a browser.
+ *
+ * <p>These files are all that an idle server writes to {@code dataDir}. Each way to spare that write loses something:
+ *
+ * <ul>
+ *   <li>With a new password only after a use, the password in a volume snapshot would work until then, because the server
+ *       does not see the snapshot.
+ *   <li>With a new password on request, scripts that only read the file would get an expired one.
+ *   <li>With a link to a file in memory, other containers that share the volume could not follow it.
+ * </ul>
  */
 public final class OperatorLogins {
 

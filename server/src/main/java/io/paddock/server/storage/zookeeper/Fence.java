@@ -19,6 +19,9 @@ import java.util.stream.Stream;
  *
  * <p>A server that has served leaves no {@code version-2} for that log. ZooKeeper 3.6 and later delete the file {@code
  * initialize} next to it at each start, and fail if that is a directory with a file.
+ *
+ * <p>Such a failed start creates an empty {@code version-2}, which the server removes again. Nothing outside {@code
+ * version-2} stops ZooKeeper 3.4 and 3.5, so the operator must confirm that they are disabled.
  */
 public record Fence(ZooKeeperFolders folders) {
 

@@ -12,7 +12,7 @@ import io.paddock.ratis.server.raftlog.segmented.SegmentedRaftLog;
  * Commits in the thread that brings the answer, or the flush, on which the commit depends.
  *
  * <p>Ratis wakes a thread of its own for each answer and each flush, to find out what is committed: three times an entry with three servers, of
- * which one decides (docs/decisions/0009). That thread still does all that concerns members, and most of what a flush decides.
+ * which one decides. That thread still does all that concerns members, and most of what a flush decides.
  */
 public final class InlineCommit {
     private InlineCommit() {}

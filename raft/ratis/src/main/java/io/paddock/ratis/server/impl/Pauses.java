@@ -13,6 +13,11 @@ import java.util.concurrent.TimeUnit;
  * lets a leader step down after each long pause. Thread-safe.
  *
  * <p>Only for deciding when to give up on a server. A lease, or any other rule for safety, must use the real time.
+ *
+ * <p>A pause is a delay of more than 0.1 s in a thread that runs every 0.15 s. It counts twice, but adds at most 0.6 s, so
+ * the servers need not resume at the same moment. The shorter stops of a CPU limit count as running time, and delay no
+ * election. A leader that was paused alone steps down when it hears of the new term, or hears nobody for an election
+ * timeout.
  */
 public final class Pauses {
 

@@ -9,8 +9,25 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The entries of a log that wait for its disk. Ratis commits none of them, so each write waits for the disks of the leader
- * and of the client's server. See docs/decisions/0028.
+ * The entries of a log that wait for its disk. Upstream's Ratis commits none of them, so each write would wait for the
+ * disks of the leader and of the client's server, and cloud disks often stall for a moment. In this build, the leader's
+ * fsync is just one vote (Raft thesis, 10.2.1), and a server applies and answers a committed entry at once.
+ *
+ * <p>That is safe because a server acknowledges only fsynced entries, and no state on its disk gets ahead of its log. So a
+ * power loss needs only an ordinary restart. If the store could get ahead, a start could not distinguish that from a log
+ * that has lost acknowledged entries.
+ *
+ * <ul>
+ *   <li>The store waits for the fsync, and with it checkpoints, purges and backups. So do restores, cluster IDs, formats
+ *       and replays of the log archive. The change feed need not wait, because it holds only committed entries.
+ *   <li>No server commits a membership before its own fsync, because Ratis stores the membership. Each term begins with
+ *       one, so the entries that are applied early are of one term, and replace no others.
+ *   <li>A server reaches its floor, and has caught up, only with fsynced entries.
+ *   <li>A stop first writes the committed entries. If that takes more than 5 s, the server exits without writing its
+ *       store.
+ * </ul>
+ *
+ * <p>Terms, votes and memberships still wait for the disk. The disk of the last leader may lack acknowledged writes.
  *
  * <p>Guarded by this, which is taken after the log's lock.
  */
