@@ -53,6 +53,15 @@ public record Acl(List<AclEntry> entries) {
         return entries.stream().anyMatch(entry -> entry.scheme().equals(AclScheme.DIGEST));
     }
 
+    /** Returns the entries as a client without the admin permission sees them: without hashes (ZooKeeper 3.9.5). */
+    public List<AclEntry> maskedEntries() {
+        return entries.stream()
+                .map(entry -> entry.scheme().equals(AclScheme.DIGEST)
+                        ? new AclEntry(entry.permissions(), AclScheme.DIGEST, DigestIds.masked(entry.id()))
+                        : entry)
+                .toList();
+    }
+
     /** Returns whether there are no entries. */
     public boolean isEmpty() {
         return entries.isEmpty();

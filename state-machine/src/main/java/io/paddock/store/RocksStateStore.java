@@ -3,6 +3,7 @@ package io.paddock.store;
 import io.paddock.session.Session;
 import io.paddock.store.PendingZnode.Prior;
 import io.paddock.tree.Bytes;
+import io.paddock.tree.Znode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -474,9 +475,14 @@ final class RocksStateStore implements Disk {
             }
 
             @Override
-            public void readSubtree(String root, Taker taker) {
+            public Znode znode(String path) {
+                return guard.use("read a frozen tree", () -> tree.znode(path));
+            }
+
+            @Override
+            public void walk(String root, String after, Visitor visitor) {
                 guard.use("read a frozen tree", () -> {
-                    tree.readSubtree(root, taker);
+                    tree.walk(root, after, visitor);
                     return null;
                 });
             }

@@ -71,6 +71,7 @@ import io.paddock.server.request.pipeline.OperatorActions.Write;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.subtree.Subtrees;
 import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.request.wire.ReservedRequest;
 import io.paddock.server.request.write.OwnWrites;
@@ -107,6 +108,7 @@ public final class OperatorServices implements AutoCloseable {
     private final ConnectionTable connections;
     private final Backups backups;
     private final BackupReading snapshots;
+    private final Subtrees subtrees;
     private final PastReadings past;
     private final DiskGuard disks;
     private final OperatorRights rights;
@@ -187,6 +189,7 @@ public final class OperatorServices implements AutoCloseable {
         this.limiting = new LimitChanges(published, writes, limits);
         this.tenants = new Tenants(config, published, rules, writes, limiting::remove, audit);
         this.rights = new OperatorRights(config.operators(), published, rules, scans);
+        this.subtrees = new Subtrees(published, rules::of, System::nanoTime);
         this.snapshots = new BackupReading(
                 () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
         this.backups = Backups.schedule(
@@ -239,8 +242,9 @@ public final class OperatorServices implements AutoCloseable {
         return monitoring;
     }
 
-    /** Discards the backups, uploads and readings of the past that no operator uses any more. The thread for requests on reserved paths. */
+    /** Discards the backups, uploads and readings that no client uses any more. The thread for requests on reserved paths. */
     public void discardUnused() {
+        subtrees.endOverdue();
         snapshots.closeIdle();
         if (disks.purge().isDue()) {
             snapshots.closeUnnamed();
@@ -431,7 +435,8 @@ public final class OperatorServices implements AutoCloseable {
                 reports,
                 load,
                 () -> LimitReport.of(published, inquiries),
-                rights));
+                rights,
+                subtrees));
         disks.start();
         return overview.get();
     }

@@ -9,6 +9,7 @@ import io.paddock.server.admin.status.Inquiries;
 import io.paddock.server.admin.status.MemberFigures;
 import io.paddock.server.admin.status.SessionOverview;
 import io.paddock.server.ensemble.replica.Elections;
+import io.paddock.server.request.subtree.Subtrees;
 import io.paddock.server.storage.backup.Backups;
 import java.util.function.Supplier;
 
@@ -23,4 +24,5 @@ public record Overview(
         LoadReports load,
         OwnLoad ownLoad,
         Supplier<LimitReport> limits,
-        OperatorRights rights) {}
+        OperatorRights rights,
+        Subtrees subtrees) {}

@@ -68,17 +68,8 @@ record RequestGrants(ClientAccess access) {
         if ((read.path().equals(ServerFeatures.PATH) && !read.watch()) || access.reads(read.path())) {
             return read;
         }
-        return unless(permitsDataAbove(read.path()), new Call.GetData(read.path(), read.watch(), access.isEnforced()));
-    }
-
-    /**
-     * Tools read each znode that they list, and most ancestors of a grant are empty, which their stats show anyway. Trial mode
-     * does not know that, and reports all of them but the system's own.
-     */
-    private boolean permitsDataAbove(String path) {
-        boolean isUnreported = access.isEnforced() || access.isRecordAbove(path) || path.equals(ZnodePath.ZOOKEEPER);
-        return (isUnreported && access.seesStatOf(path))
-                || (path.equals(ZnodePath.ZOOKEEPER) ? access.permitsAnything() : permitsSubtree(path));
+        return unless(
+                access.permitsDataAbove(read.path()), new Call.GetData(read.path(), read.watch(), access.isEnforced()));
     }
 
     private Call getChildren(Call.GetChildren read) {
@@ -91,13 +82,11 @@ record RequestGrants(ClientAccess access) {
                 new Call.GetChildren(read.path(), read.watch(), read.withStat(), access.filterFor(path)));
     }
 
-    /** A client needs the ACL of its root's parent to know whether it may create that root. */
     private Call getAcl(Call.GetAcl read) {
-        int needed = Permission.READ | Permission.ADMIN;
-        if ((access.grantedOn(read.path()) & needed) == 0 && access.seesStatOf(read.path())) {
+        if (access.seesAclOnlyAsAncestor(read.path())) {
             return new Call.GetAcl(read.path(), access.isEnforced());
         }
-        return unless(access.permits(needed, read.path()), read);
+        return unless(access.permits(Permission.READ | Permission.ADMIN, read.path()), read);
     }
 
     private boolean permitsStatOf(String path) {
@@ -119,7 +108,7 @@ record RequestGrants(ClientAccess access) {
         return switch (query) {
             case Query.Stat _ -> permitsStatOf(path) ? query : denied;
             case Query.Data data ->
-                permitsDataAbove(path) ? new Query.Data(data.path(), data.watch(), access.isEnforced()) : denied;
+                access.permitsDataAbove(path) ? new Query.Data(data.path(), data.watch(), access.isEnforced()) : denied;
             case Query.Children list ->
                 access.permitsChildrenOf(path)
                         ? new Query.Children(

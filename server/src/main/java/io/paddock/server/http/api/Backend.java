@@ -4,8 +4,8 @@ import io.paddock.server.admin.Overview;
 import io.paddock.server.client.ClientGate;
 import io.paddock.server.client.LocalPort;
 import io.paddock.server.request.read.ChildNames;
-import io.paddock.server.request.read.Subtrees;
 import io.paddock.server.request.read.ZnodePermissions;
+import io.paddock.server.request.subtree.Subtrees;
 import io.paddock.server.storage.changes.ChangeFeed;
 import java.util.concurrent.Semaphore;
 

@@ -7,7 +7,6 @@ import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.http.transport.HttpRequest;
 import io.paddock.server.http.transport.HttpService;
 import io.paddock.server.request.read.ChildNames;
-import io.paddock.server.request.read.Subtrees;
 import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.changes.ChangeFeed;
@@ -69,7 +68,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 overview,
                 new ChildNames(state),
                 new ZnodePermissions(state, gate.access().rules()),
-                new Subtrees(state),
+                overview.subtrees(),
                 new Semaphore(
                         (int) Math.max(1, Math.min(THREADS, Runtime.getRuntime().maxMemory() / HEAP_OF_A_LONG_REPLY)),
                         true)));

@@ -1,16 +1,18 @@
 package io.paddock.server.http.api;
 
-import io.paddock.acl.AccessCheck;
-import io.paddock.acl.Identity;
-import io.paddock.acl.Permission;
+import io.paddock.acl.AclEntry;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.http.transport.HttpReply;
-import io.paddock.server.request.read.Subtrees;
+import io.paddock.server.request.subtree.Member;
+import io.paddock.server.request.subtree.ReadingException;
+import io.paddock.server.request.subtree.Selection;
+import io.paddock.server.request.subtree.SubtreeReading;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.ClientStat;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeStat;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,12 @@ import java.util.TreeMap;
 
 /** Returns a subtree as of one zxid. */
 final class Trees {
+
+    /** A reply is built in memory. */
+    private static final int ZNODES_MAX = 10_000;
+
+    /** The limit for paths, data and ACLs. */
+    private static final int BYTES_MAX = 4 << 20;
 
     private Trees() {}
 
@@ -27,57 +35,71 @@ final class Trees {
         // The frozen tree then has every acknowledged write.
         exchange.call(new Call.Sync(Bytes.EMPTY));
         exchange.awaitTurnForLongReply();
-        return reply(exchange, path, exchange.server().subtrees().read(path, exchange.identities()), encoding);
+        Selection wanted = Selection.all(path, Selection.Detail.DATA, Selection.Detail.ACL);
+        try (SubtreeReading reading = exchange.server().subtrees().open(wanted, exchange.identities())) {
+            List<Member> members = readAll(reading);
+            Map<String, Object> fields = new LinkedHashMap<>();
+            fields.put("path", path);
+            fields.put("zxid", Json.hex(reading.zxid()));
+            exchange.clusterId().ifPresent(clusterId -> fields.put("history", clusterId));
+            fields.put("znodes", members.stream().map(member -> fields(member, encoding)));
+            return Json.reply(200, fields, Map.of());
+        } catch (ReadingException failed) {
+            throw Failure.of(failed.error());
+        }
     }
 
-    private static HttpReply reply(Exchange exchange, String path, Subtrees.Subtree tree, String encoding)
-            throws Failure {
-        if (tree.members().isEmpty()) {
-            throw Failure.of(ErrorCode.NO_NODE);
+    private static List<Member> readAll(SubtreeReading reading) throws ReadingException, Failure {
+        List<Member> members = new ArrayList<>();
+        long bytes = 0;
+        while (reading.hasNext()) {
+            for (Member member : reading.next(SubtreeReading.PAGE_BYTES)) {
+                members.add(member);
+                bytes += member.contentBytes();
+            }
+            if (members.size() > ZNODES_MAX || bytes > BYTES_MAX) {
+                throw new Failure(
+                        Failure.TOO_LONG,
+                        "ReplyTooLong",
+                        "the subtree has more than 10,000 znodes or 4 MiB; read it in parts, or download a backup");
+            }
         }
-        if (tree.members().get(0).znode().isEmpty()) {
+        if (!members.getFirst().isReadable()) {
             throw Failure.of(ErrorCode.NO_AUTH);
         }
-        if (!tree.isWhole()) {
-            throw new Failure(
-                    Failure.TOO_LONG,
-                    "ReplyTooLong",
-                    "the subtree has more than 10,000 znodes or 4 MiB; read it in parts, or download a backup");
-        }
-        List<Identity> identities = exchange.identities();
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("path", path);
-        fields.put("zxid", Json.hex(tree.zxid()));
-        exchange.clusterId().ifPresent(clusterId -> fields.put("history", clusterId));
-        fields.put("znodes", tree.members().stream().map(member -> fields(member, encoding, identities)));
-        return Json.reply(200, fields, Map.of());
+        return members;
     }
 
-    private static Map<String, Object> fields(Subtrees.Member member, String encoding, List<Identity> identities) {
-        if (member.znode().isEmpty()) {
+    private static Map<String, Object> fields(Member member, String encoding) {
+        if (member.data().isEmpty()) {
             return new TreeMap<>(Map.of("path", member.path(), "error", Failure.nameOf(ErrorCode.NO_AUTH)));
         }
-        Znode znode = member.znode().get();
         return fields(
                 member.path(),
-                znode,
-                member.data(),
-                encoding,
-                AccessCheck.allows(znode.acl(), Permission.ADMIN, identities));
+                member.stat().orElseThrow(),
+                member.data().get(),
+                member.acl().orElseThrow(),
+                encoding);
     }
 
     /** Returns a znode with all that a copy keeps. */
     static Map<String, Object> fields(String path, Znode znode, Bytes data, String encoding, boolean seesHashes) {
-        Map<String, Object> fields = Json.fields(path, forClients(znode.stat()));
+        return fields(
+                path,
+                znode.stat(),
+                data,
+                seesHashes ? znode.acl().entries() : znode.acl().maskedEntries(),
+                encoding);
+    }
+
+    private static Map<String, Object> fields(
+            String path, ZnodeStat stat, Bytes data, List<AclEntry> acl, String encoding) {
+        Map<String, Object> fields = Json.fields(path, forClients(stat));
         if (!encoding.equals("none")) {
             Json.putData(fields, data, encoding);
         }
-        fields.put(
-                "acl",
-                Acls.fields(znode.acl().entries().stream()
-                        .map(entry -> seesHashes ? entry : Acls.withoutHash(entry))
-                        .toList()));
-        Json.putKindAndSequence(fields, znode.stat());
+        fields.put("acl", Acls.fields(acl));
+        Json.putKindAndSequence(fields, stat);
         return fields;
     }
 

@@ -298,17 +298,8 @@ public final class ClientReads {
             return error(read, ErrorCode.NO_AUTH);
         }
         boolean seesAll = !call.hidesHashes() && AccessCheck.allows(znode.acl(), Permission.ADMIN, read.identities());
-        List<AclEntry> entries = seesAll
-                ? znode.acl().entries()
-                : znode.acl().entries().stream().map(ClientReads::masked).toList();
+        List<AclEntry> entries = seesAll ? znode.acl().entries() : znode.acl().maskedEntries();
         return reply(read, body -> body.acl(entries, znode.stat()));
-    }
-
-    /** Clients without the admin permission do not see the hash of a digest (ZooKeeper 3.9.5). */
-    private static AclEntry masked(AclEntry entry) {
-        return entry.scheme().equals("digest")
-                ? new AclEntry(entry.permissions(), "digest", DigestIds.masked(entry.id()))
-                : entry;
     }
 
     private UnloadedRecords count(

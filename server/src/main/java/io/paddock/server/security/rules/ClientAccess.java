@@ -166,6 +166,27 @@ public final class ClientAccess {
         return finds(path) || (path.equals(ZnodePath.ZOOKEEPER) ? permitsAnything() : deny(Permission.READ, path));
     }
 
+    /**
+     * Decides a request for the data of a znode that the client does not {@link #reads read}. Under enforced rules, it
+     * gets only empty data.
+     *
+     * <p>Tools read each znode that they list, and most ancestors of a grant are empty, which their stats show anyway. Trial mode
+     * does not know that, and reports all of them but the system's own.
+     */
+    public boolean permitsDataAbove(String path) {
+        boolean isUnreported = isEnforced() || isRecordAbove(path) || path.equals(ZnodePath.ZOOKEEPER);
+        return (isUnreported && seesStatOf(path))
+                || (path.equals(ZnodePath.ZOOKEEPER) ? permitsAnything() : permits(Permission.READ, path));
+    }
+
+    /**
+     * Returns whether the client sees an ACL without a grant for it, and therefore without its hashes. A client needs the
+     * ACL of its root's parent to know whether it may create that root.
+     */
+    public boolean seesAclOnlyAsAncestor(String path) {
+        return (grantedOn(path) & (Permission.READ | Permission.ADMIN)) == 0 && seesStatOf(path);
+    }
+
     /** Records a request that the rules have admitted, but an ACL has not. */
     public void deniedByAcl(int permission, String path) {
         denials.ifPresent(report -> report.addOfAcl(permission, path));
