@@ -439,6 +439,8 @@ final class ShellOptions {
                 .footer(
                         "",
                         "Without a command, it is interactive at a terminal, or reads standard input.",
+                        "An option's value follows a space or =. Put -- before an argument that begins",
+                        "with a dash. A command for operators needs Paddock and operator privileges.",
                         "'" + name + " help' lists the commands; '" + name + " help COMMAND' explains one.");
         OPTIONS.forEach(option -> spec.addOption(option.spec()));
         spec.addOption(OptionSpec.builder("-h", "--help")

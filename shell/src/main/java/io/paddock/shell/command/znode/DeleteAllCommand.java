@@ -27,7 +27,10 @@ public final class DeleteAllCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return Syntax.named(name, "Deletes a znode and its descendants.")
+        String summary = name.equals("rmr")
+                ? "Deletes a subtree. The old name of 'deleteall'."
+                : "Deletes a znode and its descendants.";
+        return Syntax.named(name, summary)
                 .value(
                         "batch size",
                         "how many znodes one transaction deletes (default: " + BATCH + ", or all with Paddock)",

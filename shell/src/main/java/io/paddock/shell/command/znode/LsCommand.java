@@ -35,7 +35,10 @@ public final class LsCommand implements ShellCommand {
 
     @Override
     public Syntax syntax() {
-        return PastRequest.options(Syntax.named(name, "Lists the children of a znode."))
+        String summary = name.equals("ls2")
+                ? "Lists the children and the stat of a znode. The old name of 'ls -s'."
+                : "Lists the children of a znode.";
+        return PastRequest.options(Syntax.named(name, summary))
                 .flag("also print the stat", "-s")
                 .flag("leave a watch for the next change of the list", "-w")
                 .flag("list the whole subtree, one path per line", "-R")
