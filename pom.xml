@@ -14,8 +14,8 @@
     <module>raft/ratis-build</module>
     <module>raft/ratis</module>
     <module>raft</module>
-    <module>server</module>
     <module>provision</module>
+    <module>server</module>
     <module>shell</module>
     <module>examples/java</module>
     <!-- Maven starts the modules that are ready in this order, and these take longest. -->
@@ -38,7 +38,9 @@
     <caffeine.version>3.3.1</caffeine.version>
     <codemirror.version>5.65.21</codemirror.version>
     <curator.version>5.9.0</curator.version>
+    <diff.version>8.0.4</diff.version>
     <error-prone.version>2.54.0</error-prone.version>
+    <fast-xml-parser.version>5.8.0</fast-xml-parser.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.3.1</jackson.version>
     <!-- Only for the tests, in which ZooKeeper's AdminServer, Curator and swagger-parser need it. -->

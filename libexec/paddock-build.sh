@@ -18,7 +18,7 @@ is_server_built() {
   [ -f "$PADDOCK_ROOT/pom.xml" ] || return 0
   reference=$PADDOCK_SERVER_JAR
   if [ "$PADDOCK_TARGET/.built" -nt "$reference" ]; then reference=$PADDOCK_TARGET/.built; fi
-  [ -z "$(cd "$PADDOCK_ROOT" && find pom.xml {formats,state-machine,raft/ratis-build,raft/ratis,raft,server}/{pom.xml,src/main} raft/ratis/changes.txt -newer "$reference" -print -quit)" ]
+  [ -z "$(cd "$PADDOCK_ROOT" && find pom.xml {formats,state-machine,raft/ratis-build,raft/ratis,raft,provision,server}/{pom.xml,src/main} raft/ratis/changes.txt -newer "$reference" -print -quit)" ]
 }
 
 build_server() {
@@ -60,7 +60,7 @@ run_maven() {
 }
 
 remove_classes() {
-  rm -rf "$PADDOCK_ROOT"/{formats,state-machine,raft,raft/ratis-build,raft/ratis,test-cluster/kit,server}/target/classes
+  rm -rf "$PADDOCK_ROOT"/{formats,state-machine,raft,raft/ratis-build,raft/ratis,test-cluster/kit,provision,server}/target/classes
 }
 
 # The jars by name and in order: an archive of loaded classes takes no wildcards.

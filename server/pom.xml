@@ -27,6 +27,18 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- Plans imports and restores, and writes exports. No class of it is loaded before the first such request. -->
+      <groupId>io.paddock</groupId>
+      <artifactId>paddock-provision</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <!-- For the compiler alone: the annotations on ZooKeeper's classes, which its own pom leaves out. -->
+      <groupId>com.github.spotbugs</groupId>
+      <artifactId>spotbugs-annotations</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
@@ -88,6 +100,26 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>js-yaml</artifactId>
       <version>${js-yaml.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- The web console compares texts with it. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>diff</artifactId>
+      <version>${diff.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- The web console checks XML with its validator, which needs none of its dependencies. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>fast-xml-parser</artifactId>
+      <version>${fast-xml-parser.version}</version>
       <scope>runtime</scope>
       <exclusions>
         <exclusion>

@@ -41,9 +41,10 @@
     </dependency>
     <!-- The application brings its own versions of these. -->
     <dependency>
+      <!-- Optional instead of provided, because the server in our jar needs its own copy to plan imports. -->
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <scope>provided</scope>
+      <optional>true</optional>
       <exclusions>
         <exclusion>
           <groupId>io.netty</groupId>

@@ -89,6 +89,13 @@ public final class PlanText {
                 .orElse(0);
     }
 
+    /** Returns the line of one step, and the changed lines of its value if that is long. */
+    static List<String> linesOf(PlanStep change) {
+        List<String> lines = new ArrayList<>();
+        addLines(lines, change);
+        return lines;
+    }
+
     private static void addLines(List<String> lines, PlanStep change) {
         List<String> changed = change.kind() == PlanStep.Kind.SET ? changedLines(change) : List.of();
         lines.add(changed.isEmpty() ? line(change) : heading(change));

@@ -139,7 +139,9 @@ public final class Planner {
                 .anyMatch(step -> step.kind() == PlanStep.Kind.SET || step.kind() == PlanStep.Kind.SET_ACL)) {
             desired.requireContentToChange();
         }
-        warnings.addAll(0, claim.check(changes, kept));
+        if (!scope.source().equals(Scope.NO_OWNER)) {
+            warnings.addAll(0, claim.check(changes, kept));
+        }
         if (isRemoving) {
             PlanSlips.refuseMisplacedProtection(scope, extra);
         }

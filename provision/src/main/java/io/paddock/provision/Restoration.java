@@ -3,6 +3,7 @@ package io.paddock.provision;
 import io.paddock.provision.tree.AclText;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.HiddenAcl;
+import io.paddock.provision.tree.Tree;
 import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.ShellFailure;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
@@ -53,6 +55,20 @@ public final class Restoration {
     public Restoration(Map<String, Long> earlierCzxids, Set<Option> options) {
         this.earlierCzxids = earlierCzxids;
         this.options = options;
+    }
+
+    /**
+     * Returns the ACL of the parent. Fails without one: a new parent would have an open ACL, and would repeat its sequence
+     * numbers.
+     */
+    public static List<ACL> aclAbove(Tree tree, String root) throws KeeperException, InterruptedException {
+        if (root.equals("/")) {
+            return List.of();
+        }
+        return Apply.withoutData(tree, ZnodePaths.parent(root))
+                .orElseThrow(() -> ShellFailure.refused("The parent " + ZnodePaths.parent(root)
+                        + " does not exist: restore that instead, or create it first"))
+                .acl();
     }
 
     /**

@@ -60,6 +60,12 @@ public final class RollbackFile {
      */
     public static void write(Path file, Target target, Scope scope, Plan plan, Apply apply)
             throws InterruptedException {
+        Json progress = Json.object("progress", Json.string(new Journal(0, 0, apply.stepCount()).text()));
+        create(file, text(progress, target, scope, plan, apply));
+    }
+
+    /** @param beginning the first fields, which are none if nobody will record the progress of the apply */
+    static String text(Json beginning, Target target, Scope scope, Plan plan, Apply apply) {
         // A sequence number cannot be lowered again.
         List<Json> changes = plan.changes().stream()
                 .filter(change -> change.kind() != PlanStep.Kind.SET_SEQUENCE)
@@ -69,7 +75,7 @@ public final class RollbackFile {
                 plan.actual().getOrDefault(scope.usualMarker(), plan.actual().get(scope.marker()));
         int markerStep = Math.max(
                 apply.stepOf(PlanStep.Kind.CREATE, scope.marker()), apply.stepOf(PlanStep.Kind.SET, scope.marker()));
-        Json body = Json.object("progress", Json.string(new Journal(0, 0, apply.stepCount()).text()))
+        Json body = beginning
                 .and("servers", Json.string(target.servers()))
                 .and(Binding.FIELD, Binding.json(target.identity()))
                 .and("profile", Json.string(scope.declaration().profile()))
@@ -101,7 +107,7 @@ public final class RollbackFile {
                     planner.ownership(plan.actual()).orElseThrow().addedTo(Json.object(Map.of())));
         }
         // The first line contains only the format of the second one.
-        create(file, Json.object("format", Json.number(scope.fileFormat())) + "\n" + body + "\n");
+        return Json.object("format", Json.number(scope.fileFormat())) + "\n" + body + "\n";
     }
 
     private static void create(Path file, String text) throws InterruptedException {

@@ -53,9 +53,9 @@ final class YamlSource {
 
     private int count;
 
-    private YamlSource(String file, int length) {
+    private YamlSource(String file, int countMax) {
         this.file = file;
-        this.countMax = Math.max(NODES_MAX, length);
+        this.countMax = countMax;
     }
 
     /**
@@ -69,6 +69,11 @@ final class YamlSource {
 
     /** Parses the documents with these numbers, counted from 1, or without numbers the only one. */
     static List<SourceNode> parse(String file, String text, List<Integer> numbers) {
+        return parse(file, text, numbers, Math.max(NODES_MAX, text.length()));
+    }
+
+    /** Does the same, but fails if the aliases expand to more than {@code countMax} values. */
+    static List<SourceNode> parse(String file, String text, List<Integer> numbers, int countMax) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(CODE_POINTS_MAX);
         options.setMaxAliasesForCollections(NODES_MAX);
@@ -81,7 +86,7 @@ final class YamlSource {
             while (composer.checkNode()) {
                 documents.add(composer.getNode());
             }
-            return new YamlSource(file, text.length()).select(documents, numbers);
+            return new YamlSource(file, countMax).select(documents, numbers);
         } catch (MarkedYAMLException e) {
             YamlSlips.refuseFalseBlankNear(file, text, e.getProblemMark());
             String context = e.getContext() == null ? "" : e.getContext() + ", ";

@@ -6,6 +6,7 @@ import io.paddock.past.PastRecord;
 import io.paddock.past.PastStatus;
 import io.paddock.provision.Markers;
 import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.SavedZnodes;
 import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.session.ClientTree;
@@ -40,7 +41,7 @@ public record PastSubtree(
         Map<String, Integer> numbers = new HashMap<>();
         PastStatus status = new PastRequest(call, client).run(query, (path, record) -> {
             if (record instanceof PastRecord.Found found) {
-                znodes.put(path, SavedSubtree.znode(path, found.znode(), found.children()));
+                znodes.put(path, SavedZnodes.fetched(path, found.znode(), found.children()));
             } else if (record instanceof PastRecord.Sequence sequence) {
                 numbers.merge(path, sequence.next(), Math::max);
             } else {

@@ -1,12 +1,10 @@
 package io.paddock.shell.command;
 
 import io.paddock.backupfile.BackupDescription;
-import io.paddock.backupfile.SavedStat;
 import io.paddock.backupfile.SavedZnode;
 import io.paddock.provision.Markers;
-import io.paddock.provision.tree.Content;
 import io.paddock.provision.tree.FetchedZnode;
-import io.paddock.provision.tree.ZnodeKind;
+import io.paddock.provision.tree.SavedZnodes;
 import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
@@ -14,12 +12,8 @@ import io.paddock.shell.snapshot.BackupInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
 
 /** A subtree from a backup instead of a server. */
 public record SavedSubtree(BackupDescription backup, Collection<FetchedZnode> znodes) {
@@ -54,36 +48,9 @@ public record SavedSubtree(BackupDescription backup, Collection<FetchedZnode> zn
     }
 
     private static FetchedZnode znode(SavedZnode saved) {
-        FetchedZnode znode = znode(saved.path(), saved, 0);
+        FetchedZnode znode = SavedZnodes.fetched(saved.path(), saved, 0);
         // As if all children had been deleted again.
         znode.stat().setCversion(2 * Math.max(0, saved.stat().childCreates()));
         return znode;
-    }
-
-    /** Returns a znode with the stat that a client would have got. */
-    public static FetchedZnode znode(String path, SavedZnode saved, int children) {
-        SavedStat of = saved.stat();
-        long owner = of.owner();
-        Stat stat = new Stat(
-                of.czxid(),
-                of.mzxid(),
-                of.ctimeMs(),
-                of.mtimeMs(),
-                of.version(),
-                2 * of.childCreates() - children,
-                of.aversion(),
-                saved.isEphemeral() ? owner : 0,
-                saved.length(),
-                children,
-                of.pzxid());
-        List<ACL> acl = saved.acl().stream()
-                .map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())))
-                .toList();
-        return new FetchedZnode(
-                path,
-                Content.ofNullable(saved.data()),
-                acl,
-                stat,
-                saved.isEphemeral() ? ZnodeKind.UNKNOWN : ZnodeKind.ofOwner(owner));
     }
 }

@@ -1,24 +1,18 @@
 package io.paddock.shell.session;
 
 import io.paddock.provision.tree.HardQuota;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Quotas;
 import org.apache.zookeeper.ZooKeeper;
 
 /** Reads the hard quotas from the servers. */
 final class HardQuotas {
-    private static final long UNLIMITED = Long.MAX_VALUE / 2;
-
     private HardQuotas() {}
 
     /**
@@ -70,20 +64,7 @@ final class HardQuotas {
     }
 
     private static HardQuota of(SizeCheckingClient client, String path) throws KeeperException, InterruptedException {
-        byte[] limits = client.getServerData(Quotas.limitPath(path));
-        byte[] usage = client.getServerData(Quotas.statPath(path));
-        return new HardQuota(
-                path,
-                number(limits, "countHardLimit").orElse(UNLIMITED)
-                        - number(usage, "count").orElse(0),
-                number(limits, "byteHardLimit").orElse(UNLIMITED)
-                        - number(usage, "bytes").orElse(0));
-    }
-
-    /** The client's own parser throws for text that any client can write there. */
-    private static OptionalLong number(byte[] dataOrNull, String name) {
-        Matcher pair = Pattern.compile("\\b" + name + "=(\\d{1,18})\\b")
-                .matcher(dataOrNull == null ? "" : new String(dataOrNull, StandardCharsets.UTF_8));
-        return pair.find() ? OptionalLong.of(Long.parseLong(pair.group(1))) : OptionalLong.empty();
+        return HardQuota.of(
+                path, client.getServerData(Quotas.limitPath(path)), client.getServerData(Quotas.statPath(path)));
     }
 }

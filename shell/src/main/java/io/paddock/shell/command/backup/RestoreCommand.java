@@ -124,7 +124,7 @@ public final class RestoreCommand implements ShellCommand {
                 call.value("--into").map(call.session().workingPath()::resolve).orElse(source);
         Slips.checkRoot(call, source.equals("/") ? source : root);
         ZooKeeper client = call.zooKeeper();
-        List<ACL> above = aclAbove(client, root);
+        List<ACL> above = Restoration.aclAbove(new ClientTree(client), root);
         long beginNanos = System.nanoTime();
         Earlier earlier = at.isPresent() ? fromPast(call, source, at.get()) : fromBackup(call, source);
         Scope scope = ProvisionOptions.scope(call, root, Scope.NO_OWNER).withDataBytesMax(Integer.MAX_VALUE);
@@ -217,17 +217,6 @@ public final class RestoreCommand implements ShellCommand {
             options.add(Restoration.Option.NEW_READERS);
         }
         return options;
-    }
-
-    /** Fails without a parent: a new one would have an open ACL, and would repeat its sequence numbers. */
-    private static List<ACL> aclAbove(ZooKeeper client, String root) throws KeeperException, InterruptedException {
-        if (root.equals("/")) {
-            return List.of();
-        }
-        return Apply.withoutData(new ClientTree(client), ZnodePaths.parent(root))
-                .orElseThrow(() -> ShellFailure.refused("The parent " + ZnodePaths.parent(root)
-                        + " does not exist: restore that instead, or create it first"))
-                .acl();
     }
 
     private static Earlier fromPast(Invocation call, String root, Moment at)

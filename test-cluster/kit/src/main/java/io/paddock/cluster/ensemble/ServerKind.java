@@ -14,8 +14,9 @@ public enum ServerKind {
     PADDOCK(
             "io.paddock.server.Main",
             Pattern.compile(
-                    "(paddock-(server|formats|raft|ratis|state-machine)-|rocksdbjni-|caffeine-|jctools-core-"
-                            + "|codemirror-|commons-io-|jackson-core-|js-yaml-|log4j-|netty-(?!tcnative)|slf4j-(api|jdk)-|zookeeper-jute-).*\\.jar")),
+                    "(paddock-(server|formats|provision|raft|ratis|state-machine)-|rocksdbjni-|caffeine-|jctools-core-"
+                            + "|codemirror-|commons-io-|diff-|fast-xml-parser-|jackson-core-|java-diff-utils-|js-yaml-|log4j-"
+                            + "|netty-(?!tcnative)|slf4j-(api|jdk)-|snakeyaml-|zookeeper-).*\\.jar")),
 
     /** Apache ZooKeeper from Maven Central, the reference for correct behaviour. */
     ZOOKEEPER(
@@ -26,6 +27,7 @@ public enum ServerKind {
 
     private static final List<String> PADDOCKS_PACKAGES = List.of(
             "io/paddock/server",
+            "io/paddock/provision",
             "io/paddock/raft",
             "io/paddock/ratis/server",
             "io/paddock/machine",
