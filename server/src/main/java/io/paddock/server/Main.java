@@ -1,5 +1,6 @@
 package io.paddock.server;
 
+import io.paddock.server.http.api.RequestThreads;
 import io.paddock.server.config.ClientPortSettings;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
@@ -100,6 +101,7 @@ public final class Main {
             System.out.println("Paddock server version: " + ProductVersion.release());
             return;
         }
+        RequestThreads.reserveCarriers();
         AtomicReference<Optional<Main>> begun = new AtomicReference<>(Optional.empty());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(begun.get()), "shutdown"));
         Main main = new Main(arguments);

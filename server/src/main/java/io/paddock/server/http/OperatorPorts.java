@@ -80,7 +80,8 @@ public final class OperatorPorts implements AutoCloseable {
     private final HealthPages health = new HealthPages();
     private final MetricsPage metrics;
     private final Optional<HttpApi> api;
-    private final ExecutorService apiThreads;
+    private final ExecutorService consoleThread =
+            OnDemandThreads.atMost(1, OptionalWork.threads("console", "send a file of the console"));
     private final OperatorCommands operatorCommands;
     private final List<HttpListener> listeners = new CopyOnWriteArrayList<>();
     /** The ports that were in use. A thread removes a port before it tries to open it. */
@@ -100,11 +101,8 @@ public final class OperatorPorts implements AutoCloseable {
         this.settings = config.admin();
         this.metrics = new MetricsPage(settings.metrics().includesJvm());
         this.configuredHosts = hostsIn(config);
-        this.apiThreads = OnDemandThreads.atMost(
-                HttpApi.THREADS, OptionalWork.threads("http-api", "answer a request of the HTTP API"));
         this.api = settings.server().servesApi()
                 ? Optional.of(new HttpApi(
-                        apiThreads,
                         config.limits().frameBytesMax(),
                         config.changeFeed().readersMax()))
                 : Optional.empty();
@@ -233,7 +231,7 @@ public final class OperatorPorts implements AutoCloseable {
 
     private HttpService adminPort(HttpService pages) {
         Optional<HttpService> console =
-                settings.server().servesConsole() ? Optional.of(new Console(apiThreads)) : Optional.empty();
+                settings.server().servesConsole() ? Optional.of(new Console(consoleThread)) : Optional.empty();
         return new HttpService() {
             @Override
             public Limits limits() {
@@ -315,6 +313,6 @@ public final class OperatorPorts implements AutoCloseable {
         answering.shutdownNow();
         operatorCommands.close();
         api.ifPresent(HttpApi::close);
-        apiThreads.shutdownNow();
+        consoleThread.shutdownNow();
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.Semaphore;
 record Backend(
         ClientGate gate,
         LocalPort port,
+        RequestThreads threads,
         Sessions sessions,
         ChangeFeed changes,
         Overview overview,

@@ -24,7 +24,7 @@ final class ClientLimits {
 
     private ClientLimits() {}
 
-    /** Fails if a limit does not admit this request. It cannot wait, because it would occupy a thread meanwhile. */
+    /** Fails if a limit does not admit this request. It does not wait, because it would occupy a connection meanwhile. */
     static void check(ClientGate gate, Caller caller, String operation, int bytes) throws Failure {
         ActiveLimits active = gate.activeLimits();
         Optional<Pace> pace = active.isEmpty() ? Optional.empty() : active.paceOf(caller.identities(gate));

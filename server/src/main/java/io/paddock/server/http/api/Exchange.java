@@ -1,5 +1,7 @@
 package io.paddock.server.http.api;
 
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import io.netty.buffer.ByteBuf;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
@@ -37,6 +39,7 @@ import java.util.function.BooleanSupplier;
  */
 final class Exchange implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Exchange.class);
     private static final int WAIT_TIMEOUT_S = 10;
     private static final int TURN_TIMEOUT_S = 5;
     /** Longer replies count against the memory budget. */
@@ -50,7 +53,8 @@ final class Exchange implements AutoCloseable {
     private final Sessions.Key key;
     private Optional<List<Identity>> identities = Optional.empty();
     private long heldBytes;
-    private boolean hasTurn;
+    private boolean hasLongReply;
+    private Optional<Turns> turn = Optional.empty();
 
     /**
      * Checks the parameters.
@@ -90,7 +94,36 @@ final class Exchange implements AutoCloseable {
 
     /** Continues a reply that is sent in parts, in a turn of the caller. Close the exchange after each part. Any thread. */
     void later(Runnable part) {
-        server.sessions().runLater(key, part);
+        server.threads().execute(() -> {
+            try {
+                takeTurn(server.threads().costly());
+                part.run();
+            } catch (Failure stopping) {
+                LOG.debug("dropping the rest of a reply: {}", stopping.getMessage());
+            }
+        });
+    }
+
+    /** Waits for a turn of this kind, which replaces the current one and lasts until this exchange is closed. */
+    void takeTurn(Turns kind) throws Failure {
+        leaveTurn();
+        try {
+            kind.take(key.caller());
+        } catch (InterruptedException interrupted) {
+            throw stopping();
+        }
+        turn = Optional.of(kind);
+    }
+
+    private void leaveTurn() {
+        turn.ifPresent(kind -> kind.leave(key.caller()));
+        turn = Optional.empty();
+    }
+
+    /** Returns the failure of a request whose thread was interrupted. */
+    static Failure stopping() {
+        Thread.currentThread().interrupt();
+        return new Failure(Failure.UNAVAILABLE, ApiNames.CONNECTION_LOSS, "the server is stopping");
     }
 
     /** Returns what is known about the ensemble. */
@@ -241,9 +274,8 @@ final class Exchange implements AutoCloseable {
                     Failure.UNAVAILABLE,
                     Failure.nameOf(ErrorCode.OPERATION_TIMEOUT),
                     "no reply within " + WAIT_TIMEOUT_S + " s; a write may still be executed");
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            throw new Failure(Failure.UNAVAILABLE, ApiNames.CONNECTION_LOSS, "the server is stopping");
+        } catch (InterruptedException interrupted) {
+            throw stopping();
         }
     }
 
@@ -427,12 +459,11 @@ final class Exchange implements AutoCloseable {
     /** Waits until there is memory to build a long reply. The turn lasts until this exchange is closed. */
     void awaitTurnForLongReply() throws Failure {
         try {
-            hasTurn = hasTurn || server.longReplies().tryAcquire(TURN_TIMEOUT_S, TimeUnit.SECONDS);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            throw new Failure(Failure.UNAVAILABLE, ApiNames.CONNECTION_LOSS, "the server is stopping");
+            hasLongReply = hasLongReply || server.longReplies().tryAcquire(TURN_TIMEOUT_S, TimeUnit.SECONDS);
+        } catch (InterruptedException interrupted) {
+            throw stopping();
         }
-        if (!hasTurn) {
+        if (!hasLongReply) {
             throw Failure.of(ErrorCode.THROTTLED_OP);
         }
     }
@@ -459,8 +490,9 @@ final class Exchange implements AutoCloseable {
 
     @Override
     public void close() {
-        if (hasTurn) {
-            hasTurn = false;
+        leaveTurn();
+        if (hasLongReply) {
+            hasLongReply = false;
             server.longReplies().release();
         }
         if (heldBytes > 0) {

@@ -30,7 +30,7 @@ final class Failure extends Exception {
     }
 
     private Failure(int status, String error, String message, int step) {
-        super(message);
+        super(message, null, false, false);
         this.status = status;
         this.error = error;
         this.step = step;

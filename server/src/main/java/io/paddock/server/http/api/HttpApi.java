@@ -1,5 +1,6 @@
 package io.paddock.server.http.api;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.paddock.server.admin.Overview;
 import io.paddock.server.client.ClientGate;
 import io.paddock.server.client.LocalPort;
@@ -20,13 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP API. A few threads process the requests, and wait for the replies of the session. Thread-safe, except for
- * {@link #serve} and {@link #close}, which the thread that starts and stops the server calls.
+ * The HTTP API. Each request has one of the {@link RequestThreads}, which waits for the replies of the session. Thread-safe,
+ * except for {@link #serve} and {@link #close}, which the thread that starts and stops the server calls.
  */
 public final class HttpApi implements HttpService, AutoCloseable {
-
-    /** The number of threads that process requests. Each needs memory for a long reply. */
-    public static final int THREADS = 16;
 
     private static final long HEAP_OF_A_LONG_REPLY = 200 << 20;
 
@@ -39,20 +37,21 @@ public final class HttpApi implements HttpService, AutoCloseable {
     /** Data in a transaction is base64, which makes it longer. */
     private static final int BODY_PARTS = 2;
 
-    private final Executor threads;
+    private final RequestThreads threads = new RequestThreads();
     private final Limits limits;
     private final Routes routes = new Routes();
     private volatile Optional<Backend> served = Optional.empty();
 
+    @GuardedBy("this")
+    private Optional<HttpReply> document = Optional.empty();
+
     /**
      * Creates the API of a server that does not serve clients yet.
      *
-     * @param threads {@link #THREADS} of them
      * @param frameBytesMax the length of the longest request of a client
      * @param readersMax the maximum number of readers of changes
      */
-    public HttpApi(Executor threads, int frameBytesMax, int readersMax) {
-        this.threads = threads;
+    public HttpApi(int frameBytesMax, int readersMax) {
         this.limits = new Limits((int) Math.min(Integer.MAX_VALUE, (long) CONNECTIONS_MAX + readersMax), (int)
                 Math.min(Integer.MAX_VALUE, (long) frameBytesMax * BODY_PARTS));
     }
@@ -63,14 +62,15 @@ public final class HttpApi implements HttpService, AutoCloseable {
         served = Optional.of(new Backend(
                 gate,
                 port,
-                new Sessions(port, threads),
+                threads,
+new Sessions(port),
                 changes,
                 overview,
                 new ChildNames(state),
                 new ZnodePermissions(state, gate.access().rules()),
                 overview.subtrees(),
                 new Semaphore(
-                        (int) Math.max(1, Math.min(THREADS, Runtime.getRuntime().maxMemory() / HEAP_OF_A_LONG_REPLY)),
+                        (int) Math.max(1, Math.min(RequestThreads.COSTLY_MAX, Runtime.getRuntime().maxMemory() / HEAP_OF_A_LONG_REPLY)),
                         true)));
     }
 
@@ -87,38 +87,45 @@ public final class HttpApi implements HttpService, AutoCloseable {
     @Override
     public void answer(HttpRequest request, Consumer<HttpReply> then) {
         boolean asksByItself = !request.header(ApiNames.OWN_LOGIN).isEmpty();
-        threads.execute(() -> start(request, asksByItself ? reply -> then.accept(Json.withoutChallenge(reply)) : then));
+        threads.execute(() -> {
+            HttpReply reply = reply(request);
+            then.accept(asksByItself ? Json.withoutChallenge(reply) : reply);
+        });
     }
 
-    /** Passes a request to its session, where it may wait for others of the same caller. */
-    private void start(HttpRequest request, Consumer<HttpReply> then) {
-        HttpReply reply;
+    private HttpReply reply(HttpRequest request) {
         try {
             CrossSite.check(request);
-            if (!request.path().equals(Routes.DOCUMENT)) {
-                Route route = routes.find(request.method(), request.path());
-                Backend server = served.orElseThrow(() -> unavailable("this server is starting"));
-                Sessions.Key key = key(server, request);
-                key.caller().requireGrant(server.gate());
-                ClientLimits.check(
-                        server.gate(), key.caller(), route.operation().name(), request.body().length);
-                Executor turns = route.operation().isStream()
-                        ? Runnable::run
-                        : server.sessions().of(key).turns();
-                turns.execute(() -> then.accept(run(route, request, server, key)));
-                return;
+            if (request.path().equals(Routes.DOCUMENT)) {
+                return document(request);
             }
-            if (!List.of("GET", "HEAD").contains(request.method())) {
-                throw new Failure(405, "NoOperation", "the only allowed method is GET");
-            }
-            RequestCheck.check(Routes.READ_DOCUMENT, request);
-            reply = HttpReply.text(200, "application/json", OpenApi.document(routes.operations()));
+            Route route = routes.find(request.method(), request.path());
+            Backend server = served.orElseThrow(() -> unavailable("this server is starting"));
+            Sessions.Key key = key(server, request);
+            key.caller().requireGrant(server.gate());
+            ClientLimits.check(server.gate(), key.caller(), route.operation().name(), request.body().length);
+            return run(route, request, server, key);
         } catch (Failure failure) {
-            reply = Json.failure(failure);
+            return Json.failure(failure);
         } catch (RuntimeException fault) {
-            reply = failure(request, fault);
+            return failure(request, fault);
         }
-        then.accept(reply);
+    }
+
+    private HttpReply document(HttpRequest request) throws Failure {
+        if (!List.of("GET", "HEAD").contains(request.method())) {
+            throw new Failure(405, "NoOperation", "the only allowed method is GET");
+        }
+        RequestCheck.check(Routes.READ_DOCUMENT, request);
+        return document();
+    }
+
+    /** The description needs no login, so all requests share one copy. */
+    private synchronized HttpReply document() {
+        if (document.isEmpty()) {
+            document = Optional.of(HttpReply.text(200, ApiNames.JSON, OpenApi.document(routes.operations())));
+        }
+        return document.get();
     }
 
     private static Sessions.Key key(Backend server, HttpRequest request) throws Failure {
@@ -136,10 +143,14 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 throw new Failure(
                         Failure.TOO_LONG, "RequestTooLong", "the request is larger than jute.maxbuffer allows");
             }
+            boolean isShort = route.onlyWrites() && request.body().length <= RequestThreads.SHORT_BYTES;
+            exchange.takeTurn(isShort ? server.threads().shortWrites() : server.threads().costly());
             if (gate.budget().isFull()) {
                 throw unavailable("clients have used up their memory limit on this server (paddock.clientBytesMax)");
             }
-            exchange.renewLease();
+            if (!route.onlyWrites()) {
+                exchange.renewLease();
+            }
             return route.handler().answer(exchange);
         } catch (Failure failure) {
             Failure explained = gate.access().rules().isOn() ? failure.withAccessRules() : failure;
@@ -163,5 +174,6 @@ public final class HttpApi implements HttpService, AutoCloseable {
     @Override
     public void close() {
         served.ifPresent(server -> server.port().close());
+        threads.close();
     }
 }

@@ -18,6 +18,7 @@ final class Leases {
         int timeoutMs = exchange.number(Parameter.TIMEOUT, 1, Integer.MAX_VALUE)
                 .map(Long::intValue)
                 .orElse(TIMEOUT_MS);
+        exchange.renewLease();
         Lease lease = exchange.openLease(timeoutMs);
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("lease", lease.token());

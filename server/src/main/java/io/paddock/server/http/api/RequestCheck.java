@@ -34,6 +34,11 @@ final class RequestCheck {
     /** The server could only guess which of two values counts. */
     private static final List<String> SINGLE = List.of("Authorization", "Content-Type", "Host");
 
+    private static final List<Parameter> HEADERS = Arrays.stream(Parameter.values())
+            .filter(parameter -> parameter.place() == Place.HEADER)
+            .toList();
+
+    private static final Pattern NO_BODY = Pattern.compile("(\\{\\s*})?");
     private static final Pattern OWN_HEADER = Pattern.compile("(x-)?paddock[-_].*");
 
     /** Besides JSON's own types, these are the ones that clients send when their user has chosen none. */
@@ -91,9 +96,9 @@ final class RequestCheck {
 
     private void headersOfOperations() throws Failure {
         Set<String> others = new TreeSet<>(request.headers().keySet());
-        for (Parameter parameter : Parameter.values()) {
+        for (Parameter parameter : HEADERS) {
             String name = ApiNames.lower(parameter.text());
-            if (parameter.place() != Place.HEADER || !others.remove(name)) {
+            if (!others.remove(name)) {
                 continue;
             }
             if (!honours(parameter)) {
@@ -155,7 +160,7 @@ final class RequestCheck {
         String type = MediaTypes.typeOf(request.header("content-type"));
         if (operation.body().equals(ApiOperation.Body.NONE)) {
             // Clients of JSON APIs send an empty object if they have nothing to send.
-            if (!new String(request.body(), StandardCharsets.UTF_8).strip().matches("(\\{\\s*})?")) {
+            if (!NO_BODY.matcher(new String(request.body(), StandardCharsets.UTF_8).strip()).matches()) {
                 throw Failure.badRequest("this operation takes no body");
             }
         } else if (operation.body().type().equals(ApiNames.JSON)
@@ -167,7 +172,7 @@ final class RequestCheck {
     }
 
     private boolean listsOnly(String header, String coding) {
-        return Arrays.stream(request.header(header).split(",", -1))
+        return !request.headers().containsKey(header) || Arrays.stream(request.header(header).split(",", -1))
                 .map(each -> each.strip().toLowerCase(Locale.ROOT))
                 .allMatch(each -> each.isEmpty() || each.equals(coding));
     }

@@ -1,5 +1,7 @@
 package io.paddock.server.http.api;
 
+import java.util.stream.Collectors;
+import java.util.Map;
 import io.paddock.server.http.api.ApiOperation.Replies;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ final class Routes {
     private static final String ACLS = "/v1/acls/{path}";
 
     private final List<Route> routes;
+    private final Map<String, List<Route>> byResource;
 
     Routes() {
         routes = Stream.of(
@@ -43,6 +46,14 @@ final class Routes {
                         TenantRoutes.all())
                 .flatMap(List::stream)
                 .toList();
+        byResource = routes.stream()
+                .collect(Collectors.groupingBy(route -> resourceOf(route.operation().template())));
+    }
+
+    /** Returns the beginning of a path, such as {@code /v1/znodes}. */
+    private static String resourceOf(String path) {
+        int end = path.indexOf('/', "/v1/".length());
+        return end < 0 ? path : path.substring(0, end);
     }
 
     private static List<Route> login() {
@@ -82,7 +93,7 @@ final class Routes {
                                 Replies.json(200, "Znode", "With Accept: application/octet-stream, only the data.")
                                         .orRaw()),
                         Znodes::get),
-                new Route(
+                Route.ofWrite(
                         new ApiOperation(
                                 "DELETE",
                                 ApiNames.ZNODES + "/{path}",
@@ -113,7 +124,7 @@ final class Routes {
 
     private static List<Route> writes() {
         return List.of(
-                new Route(
+                Route.ofWrite(
                         new ApiOperation(
                                 "PUT",
                                 ApiNames.ZNODES + "/{path}",
@@ -134,7 +145,7 @@ final class Routes {
                                 Replies.json(200, "Written", "The stat. Status 201 if the znode was created.")
                                         .or(201)),
                         Znodes::put),
-                new Route(
+                Route.ofWrite(
                         new ApiOperation(
                                 "POST",
                                 ApiNames.ZNODES + "/{path}",
@@ -259,7 +270,7 @@ final class Routes {
 
     private static List<Route> leases() {
         return List.of(
-                new Route(
+                Route.ofWrite(
                         new ApiOperation(
                                 "POST",
                                 LEASES,
@@ -269,7 +280,7 @@ final class Routes {
                                 ApiOperation.Body.NONE,
                                 Replies.json(201, "Lease", "The lease, which is a secret, and its timeout in ms.")),
                         Leases::open),
-                new Route(
+                Route.ofWrite(
                         new ApiOperation(
                                 "PUT",
                                 LEASES,
@@ -279,7 +290,7 @@ final class Routes {
                                 ApiOperation.Body.NONE,
                                 Replies.json(200, "Renewal", "The timeout in ms.")),
                         Leases::renew),
-                new Route(
+                Route.ofWrite(
                         new ApiOperation(
                                 "DELETE",
                                 LEASES,
@@ -313,7 +324,7 @@ final class Routes {
     /** Returns the operation of a request. */
     Route find(String method, String path) throws Failure {
         List<Route> here =
-                routes.stream().filter(route -> route.operation().isAt(path)).toList();
+                byResource.getOrDefault(resourceOf(path), List.of()).stream().filter(route -> route.operation().isAt(path)).toList();
         if (here.isEmpty()) {
             throw new Failure(404, "NoOperation", "there is no such operation; " + DOCUMENT + " lists them");
         }

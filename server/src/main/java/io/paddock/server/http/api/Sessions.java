@@ -19,7 +19,6 @@ final class Sessions {
     static final SessionRequest NEW = new SessionRequest(0, NO_PASSWORD, TIMEOUT_MS, true);
 
     private final LocalPort port;
-    private final Executor threads;
     private final Map<Key, Session> sessions = new ConcurrentHashMap<>();
 
     /**
@@ -29,17 +28,11 @@ final class Sessions {
      */
     record Key(Caller caller, Optional<Lease> lease) {}
 
-    /**
-     * A session that may not be open yet.
-     *
-     * @param turns runs its requests
-     */
-    record Session(Key key, LocalClient client, Turns turns) {}
+    /** A session that may not be open yet. */
+    record Session(Key key, LocalClient client) {}
 
-    /** @param threads run the requests */
-    Sessions(LocalPort port, Executor threads) {
+    Sessions(LocalPort port) {
         this.port = port;
-        this.threads = threads;
     }
 
     /** Returns the session of a caller, or resumes that of a lease. */
@@ -54,16 +47,11 @@ final class Sessions {
         return known != null ? known : open(key);
     }
 
-    /** Runs a task in a turn of a caller. Does not wait for its session, so an event loop may call it. */
-    void runLater(Key key, Runnable task) {
-        threads.execute(() -> of(key).turns().execute(task));
-    }
-
     private Session open(Key key) {
         SessionRequest request = key.lease()
                 .map(lease -> new SessionRequest(lease.session(), lease.password(), lease.timeoutMs(), false))
                 .orElse(NEW);
-        return keepUntilEnded(new Session(key, connect(key.caller(), request), new Turns(threads)));
+        return keepUntilEnded(new Session(key, connect(key.caller(), request)));
     }
 
     private Session keepUntilEnded(Session session) {
@@ -85,7 +73,7 @@ final class Sessions {
 
     /** Keeps the client of a new lease for its next requests. */
     void keep(Key key, LocalClient client) {
-        keepUntilEnded(new Session(key, client, new Turns(threads)));
+        keepUntilEnded(new Session(key, client));
     }
 
     private LocalClient connect(Caller caller, SessionRequest request) {

@@ -1,72 +1,57 @@
 package io.paddock.server.http.api;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayDeque;
-import java.util.Queue;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 
 /**
- * Runs a few requests of a session at a time, so that one caller cannot occupy all threads. The others wait in the order
- * of their arrival, without a thread. Thread-safe.
+ * Limits the requests of one kind that run at the same time, and so their memory. One caller gets only a part of the turns,
+ * and the other requests of that caller wait behind its own, so it cannot keep another caller waiting. Thread-safe.
  */
-final class Turns implements Executor {
+final class Turns {
+    private final Semaphore all;
+    private final int ofCallerMax;
 
-    /** The maximum number of requests that run at the same time. */
-    static final int RUNNING_MAX = 8;
+    /** Has only the callers with a request that runs or waits. */
+    private final Map<Caller, Share> shares = new ConcurrentHashMap<>();
 
-    private static final Logger LOG = LoggerFactory.getLogger(Turns.class);
+    /** @param requests the number of the caller's requests that run or wait */
+    private record Share(Semaphore turns, int requests) {}
 
-    private final Executor threads;
-
-    @GuardedBy("this")
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
-
-    @GuardedBy("this")
-    private int running;
-
-    Turns(Executor threads) {
-        this.threads = threads;
+    Turns(int max, int ofCallerMax) {
+        this.all = new Semaphore(max, true);
+        this.ofCallerMax = ofCallerMax;
     }
 
-    /** Runs a request when it is its turn. */
-    @Override
-    public void execute(Runnable request) {
-        synchronized (this) {
-            if (running == RUNNING_MAX) {
-                waiting.add(request);
-                return;
-            }
-            running++;
-        }
-        run(request);
-    }
-
-    private void run(Runnable request) {
+    /** Waits for a turn, in the order of arrival. The same caller must {@link #leave} it. */
+    void take(Caller caller) throws InterruptedException {
+        Share share = shares.compute(
+                caller,
+                (_, known) -> known == null
+                        ? new Share(new Semaphore(ofCallerMax, true), 1)
+                        : new Share(known.turns(), known.requests() + 1));
+        boolean hasOwn = false;
         try {
-            threads.execute(() -> {
-                try {
-                    request.run();
-                } finally {
-                    runNext();
-                }
-            });
-        } catch (RejectedExecutionException stopping) {
-            LOG.debug("dropping a request, because the server is stopping", stopping);
+            share.turns().acquire();
+            hasOwn = true;
+            all.acquire();
+        } catch (InterruptedException stopping) {
+            if (hasOwn) {
+                share.turns().release();
+            }
+            forget(caller);
+            throw stopping;
         }
     }
 
-    private void runNext() {
-        Runnable next;
-        synchronized (this) {
-            next = waiting.poll();
-            if (next == null) {
-                running--;
-                return;
-            }
-        }
-        run(next);
+    void leave(Caller caller) {
+        all.release();
+        shares.get(caller).turns().release();
+        forget(caller);
+    }
+
+    private void forget(Caller caller) {
+        shares.computeIfPresent(
+                caller, (_, known) -> known.requests() == 1 ? null : new Share(known.turns(), known.requests() - 1));
     }
 }

@@ -92,11 +92,9 @@ final class Znodes {
             Reply reply = exchange.call(set(exchange, path, version(match.get())));
             return changed(path, reply.stat());
         }
-        for (int attempt = 1; ; attempt++) {
-            ErrorCode found = exchange.callAll(List.of(new Call.Exists(path, false)))
-                    .get(0)
-                    .error();
-            boolean isMissing = found == ErrorCode.NO_NODE;
+        // If this server is behind, the outcome of the first write corrects it.
+        boolean isMissing = exchange.server().permissions().stat(path).isEmpty();
+        for (int attempt = 1; ; attempt++, isMissing = !isMissing) {
             if (!isMissing) {
                 checkExisting(exchange, path);
             }

@@ -55,7 +55,8 @@ public final class HostNames {
         }
         // A proxy may replace Host. Browsers send Sec-Fetch-Site only over HTTPS and to localhost, where rebinding
         // fails. Without it, the name of a page that writes must be known too. Most reads have no Origin.
-        String page = withoutPort(request.header("origin").replaceFirst("^https?://", ""));
+        String origin = request.header("origin");
+        String page = origin.isEmpty() ? "" : withoutPort(origin.replaceFirst("^https?://", ""));
         boolean isProven = !request.header("sec-fetch-site").isEmpty();
         boolean onlyReads = request.method().equals("GET") || request.method().equals("HEAD");
         return isProven || onlyReads || isKnown(page) ? Optional.empty() : Optional.of(page);

@@ -138,8 +138,15 @@ class HttpApiTest {
 
     @Test
     void manyRequestsOfOneCallerWaitForTheirTurn() {
-        assertThat(server.sendAtOnce(5 * Turns.RUNNING_MAX, "GET /znodes/?children=stats&linearizable=true"))
+        assertThat(server.sendAtOnce(5 * RequestThreads.COSTLY_OF_CALLER_MAX, "GET /znodes/?children=stats&linearizable=true"))
                 .containsExactly(200);
+    }
+
+    @Test
+    void concurrentPutsOfANewZnodeAllSucceed() throws Exception {
+        assertThat(server.sendAtOnce(200, "PUT /znodes/contested")).containsExactlyInAnyOrder(200, 201);
+
+        assertThat(send("GET /znodes/contested", "").headers().firstValue("etag")).contains("\"199\"");
     }
 
     @Test
