@@ -174,6 +174,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
         return address;
     }
 
+    /** Returns whether the connection only keeps a lease of the HTTP API. */
+    boolean isLease() {
+        return origin.isLease();
+    }
+
     /** Returns whether the connection uses TLS. Thread-safe. */
     public boolean isSecure() {
         return isSecure;
@@ -776,6 +781,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
     private void close(String reason) {
         LOG.debug("closing {}: {}", context.channel(), reason);
         become(State.CLOSING, reason);
+        LocalPort.explainEnd(context.channel(), reason);
         end();
     }
 

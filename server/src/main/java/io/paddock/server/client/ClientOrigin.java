@@ -17,8 +17,9 @@ import java.util.Optional;
  * @param address the address of the client
  * @param proven the identities that the client has proven before it connects
  * @param isSecure whether the client uses TLS
+ * @param isLease whether the connection only keeps a lease of the HTTP API
  */
-public record ClientOrigin(SocketAddress address, List<Identity> proven, boolean isSecure) {
+public record ClientOrigin(SocketAddress address, List<Identity> proven, boolean isSecure, boolean isLease) {
 
     private static final AttributeKey<ClientOrigin> KEY = AttributeKey.valueOf(ClientOrigin.class, "origin");
 
@@ -30,12 +31,17 @@ public record ClientOrigin(SocketAddress address, List<Identity> proven, boolean
     /** Returns the origin of the client behind a connection. */
     static ClientOrigin of(Channel connection) {
         return Optional.ofNullable(connection.attr(KEY).get())
-                .orElseGet(() -> new ClientOrigin(connection.remoteAddress(), List.of(), false));
+                .orElseGet(() -> new ClientOrigin(connection.remoteAddress(), List.of(), false, false));
     }
 
     /** Sets the origin of the client behind a connection inside this process. */
     void assignTo(Channel connection) {
         connection.attr(KEY).set(this);
+    }
+
+    /** Returns this origin for the connection of a lease. */
+    public ClientOrigin forLease() {
+        return new ClientOrigin(address, proven, isSecure, true);
     }
 
     /** Returns the IP address as text. */

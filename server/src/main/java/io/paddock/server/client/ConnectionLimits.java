@@ -27,6 +27,9 @@ public record ConnectionLimits(
     /** The writes of other clients wait in the log behind those of a connection, and long ones take longer to apply. */
     private static final long QUEUED_BYTES_MAX = 1 << 20;
 
+    /** One program of the HTTP API has a lease for each lock, where a ZooKeeper client has one connection. */
+    private static final long LEASES_PER_CONNECTION = 100;
+
     /** Returns whether a connection with these waiting requests must not be read further. */
     boolean isQueueFull(int requests, long bytes) {
         return requests >= queuedMax || bytes > QUEUED_BYTES_MAX;
@@ -34,7 +37,17 @@ public record ConnectionLimits(
 
     /** Returns the limit that a refusal because of too many connections refers to. */
     int connectionsMax(Refusal refusal) {
-        return refusal == Refusal.CONNECTIONS_OF_ADDRESS ? connectionsPerAddressMax : connectionsMax;
+        return switch (refusal) {
+            case CONNECTIONS_OF_ADDRESS -> connectionsPerAddressMax;
+            case LEASES_OF_ADDRESS -> leasesPerAddressMax();
+            default -> connectionsMax;
+        };
+    }
+
+    /** Leaves half of all connections to other addresses, unless {@code maxClientCnxns} itself allows more. */
+    private int leasesPerAddressMax() {
+        long roomMax = connectionsMax > 0 ? Math.max(connectionsPerAddressMax, connectionsMax / 2) : Integer.MAX_VALUE;
+        return (int) Math.min(connectionsPerAddressMax * LEASES_PER_CONNECTION, roomMax);
     }
 
     /** Returns the session timeout for a client that requests {@code wishedMs}. */

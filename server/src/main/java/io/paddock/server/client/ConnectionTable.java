@@ -26,6 +26,7 @@ public final class ConnectionTable implements ConnectedClients {
     private final Set<ClientConnection> connections = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private final Map<String, Integer> byAddress = new ConcurrentHashMap<>();
+    private final Map<String, Integer> leasesByAddress = new ConcurrentHashMap<>();
     private volatile ActiveLimits activeLimits = ActiveLimits.NONE;
 
     /** An empty table that admits as many connections as {@code limits} and {@code sockets} allow. */
@@ -59,13 +60,14 @@ public final class ConnectionTable implements ConnectedClients {
     /** Adds a connection, or returns the reason why it is refused. */
     public Optional<Refusal> add(ClientConnection connection) {
         int max = limits.connectionsMax();
-        int perAddressMax = limits.connectionsPerAddressMax();
+        Refusal ofAddress = connection.isLease() ? Refusal.LEASES_OF_ADDRESS : Refusal.CONNECTIONS_OF_ADDRESS;
+        int perAddressMax = limits.connectionsMax(ofAddress);
         if ((count.incrementAndGet() > max && max > 0) || !sockets.takeForClient()) {
             count.decrementAndGet();
             return Optional.of(Refusal.CONNECTIONS);
         }
         boolean[] isAdmitted = new boolean[1];
-        byAddress.compute(connection.address(), (address, known) -> {
+        countsLike(connection).compute(connection.address(), (address, known) -> {
             int before = known == null ? 0 : known;
             isAdmitted[0] = perAddressMax == 0 || before < perAddressMax;
             if (isAdmitted[0]) {
@@ -77,9 +79,13 @@ public final class ConnectionTable implements ConnectedClients {
         if (!isAdmitted[0]) {
             sockets.releaseOfClient();
             count.decrementAndGet();
-            return Optional.of(Refusal.CONNECTIONS_OF_ADDRESS);
+            return Optional.of(ofAddress);
         }
         return Optional.empty();
+    }
+
+    private Map<String, Integer> countsLike(ClientConnection connection) {
+        return connection.isLease() ? leasesByAddress : byAddress;
     }
 
     /** Removes a connection, if it was added. */
@@ -87,7 +93,7 @@ public final class ConnectionTable implements ConnectedClients {
         if (connections.remove(connection)) {
             sockets.releaseOfClient();
             count.decrementAndGet();
-            byAddress.computeIfPresent(connection.address(), (address, known) -> known == 1 ? null : known - 1);
+            countsLike(connection).computeIfPresent(connection.address(), (address, known) -> known == 1 ? null : known - 1);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.paddock.server.client;
 
+import java.util.concurrent.atomic.AtomicReference;
+import io.netty.util.AttributeKey;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -21,6 +23,9 @@ import java.util.concurrent.TimeUnit;
 public final class LocalPort implements AutoCloseable {
 
     private static final long STOP_MS_MAX = 1_000;
+
+    /** Both ends of a connection share it. */
+    private static final AttributeKey<AtomicReference<String>> END_REASON = AttributeKey.valueOf(LocalPort.class, "end");
 
     private final EventLoopGroup loop;
     private final Channel listening;
@@ -55,6 +60,7 @@ public final class LocalPort implements AutoCloseable {
         protected LocalChannel newLocalChannel(LocalChannel client) {
             LocalChannel accepted = super.newLocalChannel(client);
             ClientOrigin.of(client).assignTo(accepted);
+            accepted.attr(END_REASON).set(client.attr(END_REASON).get());
             return accepted;
         }
     }
@@ -68,12 +74,25 @@ public final class LocalPort implements AutoCloseable {
                     @Override
                     protected void initChannel(Channel opened) {
                         caller.assignTo(opened);
+                        opened.attr(END_REASON).set(new AtomicReference<>("the connection has ended"));
                         opened.pipeline().addLast(client);
                     }
                 })
                 .connect(listening.localAddress())
                 .syncUninterruptibly()
                 .channel();
+    }
+
+    /** Tells a client in this process why the server closes its connection. ZooKeeper's protocol cannot do that. */
+    static void explainEnd(Channel connection, String reason) {
+        if (connection.hasAttr(END_REASON)) {
+            connection.attr(END_REASON).get().set(reason);
+        }
+    }
+
+    /** Returns why the server has closed a connection that {@link #connect} has returned. */
+    public static String endReasonOf(Channel connection) {
+        return connection.attr(END_REASON).get().get();
     }
 
     /** Closes all connections. Their sessions stay until they expire. */

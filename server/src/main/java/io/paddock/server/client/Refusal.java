@@ -10,6 +10,9 @@ public enum Refusal {
     CONNECTIONS_OF_ADDRESS(
             "it already has %d connections, the most that maxClientCnxns allows",
             "Close connections that the application does not need, or raise maxClientCnxns"),
+    LEASES_OF_ADDRESS(
+            "it already has %d leases, the most that one address may have",
+            "Close leases that the application does not need, or raise maxClientCnxns and the limit for all connections"),
     CONNECTIONS(
             "this server already has %d connections, the most that maxCnxns, the heap and the limit on open files allow",
             "Move clients to other servers, or raise maxCnxns, PADDOCK_HEAP and the limit on open files (ulimit -n)"),

@@ -133,7 +133,7 @@ final class SessionHandshake {
             return Outcome.NOT_YET;
         }
         gate.statistics().count(Counter.CNXN_CLOSED_WITHOUT_ZK_SERVER_RUNNING);
-        return refuse("not serving");
+        return refuse("this server has no leader");
     }
 
     private boolean mayWait() {

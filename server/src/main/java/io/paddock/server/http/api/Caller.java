@@ -128,7 +128,7 @@ record Caller(InetAddress address, List<Identity> proven, boolean isSecure, Byte
 
     /** Returns where the caller is. */
     ClientOrigin origin() {
-        return new ClientOrigin(new InetSocketAddress(address, 0), proven, isSecure);
+        return new ClientOrigin(new InetSocketAddress(address, 0), proven, isSecure, false);
     }
 
     private static Bytes credentials(String header) throws Failure {

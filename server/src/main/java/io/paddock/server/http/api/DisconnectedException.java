@@ -20,8 +20,8 @@ public final class DisconnectedException extends Exception {
         ENDED
     }
 
-    DisconnectedException(Cause reason, boolean wasSent) {
-        super(reason + (wasSent ? " after sending" : " before sending"));
+    DisconnectedException(Cause reason, boolean wasSent, String explanation) {
+        super(explanation);
         this.reason = reason;
         this.wasSent = wasSent;
     }

@@ -445,7 +445,7 @@ final class Exchange implements AutoCloseable {
                 new Failure(
                         Failure.UNAVAILABLE,
                         ApiNames.CONNECTION_LOSS,
-                        "the server cannot open a session now, because it has no leader or too many clients");
+                        "the server cannot open a session for this client now: " + ended.getMessage());
             case ENDED ->
                 new Failure(
                         Failure.UNAVAILABLE,

@@ -49,6 +49,7 @@ public final class LocalClient {
     private int lastXid;
     private Cause cause = Cause.REFUSED;
     private boolean isEnding;
+    private String reasonOfEnd = "the session is closing";
     private long usedNanos = System.nanoTime();
 
     /**
@@ -100,7 +101,7 @@ public final class LocalClient {
 
     private void send(Call call, CompletableFuture<Reply> reply) {
         if (isEnding) {
-            reply.completeExceptionally(new DisconnectedException(cause, false));
+            reply.completeExceptionally(ended(false));
             return;
         }
         usedNanos = System.nanoTime();
@@ -110,6 +111,10 @@ public final class LocalClient {
             pings.add(lastXid);
         }
         connection.writeAndFlush(RequestWriter.request(lastXid, call));
+    }
+
+    private DisconnectedException ended(boolean wasSent) {
+        return new DisconnectedException(cause, wasSent, reasonOfEnd);
     }
 
     /** Runs a task after the connection has ended. */
@@ -158,9 +163,10 @@ public final class LocalClient {
         @Override
         public void channelInactive(ChannelHandlerContext context) {
             isEnding = true;
-            session.completeExceptionally(new DisconnectedException(cause, false));
+            reasonOfEnd = LocalPort.endReasonOf(context.channel());
+            session.completeExceptionally(ended(false));
             boolean wasTaken = cause == Cause.ENDED;
-            waiting.values().forEach(reply -> reply.completeExceptionally(new DisconnectedException(cause, wasTaken)));
+            waiting.values().forEach(reply -> reply.completeExceptionally(ended(wasTaken)));
             waiting.clear();
         }
     }

@@ -1,5 +1,6 @@
 package io.paddock.server.http.api;
 
+import io.paddock.server.client.ClientOrigin;
 import io.paddock.server.client.LocalPort;
 import io.paddock.server.http.api.LocalClient.SessionRequest;
 import io.paddock.tree.Bytes;
@@ -77,6 +78,7 @@ final class Sessions {
     }
 
     private LocalClient connect(Caller caller, SessionRequest request) {
-        return LocalClient.connect(port, caller.origin(), request, caller.credentials());
+        ClientOrigin origin = request.endsIdle() ? caller.origin() : caller.origin().forLease();
+        return LocalClient.connect(port, origin, request, caller.credentials());
     }
 }

@@ -302,6 +302,19 @@ class HttpApiTest {
         }
     }
 
+    @Test
+    void leasesHaveTheirOwnLimitWhichTheErrorNames(@TempDir Path other) throws Exception {
+        try (ApiServer small = ApiServer.with(other, "maxClientCnxns=1", "maxSessionTimeout=600000")) {
+            assertThat(small.sendAtOnce(100, "POST /leases?timeout=600000")).containsExactly(201);
+
+            HttpResponse<String> refused = small.send("POST /leases", "");
+
+            assertThat(refused.statusCode()).isEqualTo(503);
+            assertThat(refused.body()).contains("it already has 100 leases");
+            assertThat(small.send("GET /znodes/", "").statusCode()).isEqualTo(200);
+        }
+    }
+
     /** A caller whose address has changed, or who continues with another server, attaches the session again. */
     @Test
     void aLeaseContinuesOverAnotherConnection() throws Exception {
