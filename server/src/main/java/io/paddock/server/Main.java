@@ -1,6 +1,5 @@
 package io.paddock.server;
 
-import io.paddock.server.http.api.RequestThreads;
 import io.paddock.server.config.ClientPortSettings;
 import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
@@ -10,6 +9,7 @@ import io.paddock.server.config.Notice;
 import io.paddock.server.config.ParsedConfig;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.ensemble.replica.FormatCheck.UnknownFormatException;
+import io.paddock.server.http.api.RequestThreads;
 import io.paddock.server.migration.EmptyStartGuard;
 import io.paddock.server.migration.StartInputs;
 import io.paddock.server.migration.Takeover;

@@ -93,7 +93,8 @@ public final class ConnectionTable implements ConnectedClients {
         if (connections.remove(connection)) {
             sockets.releaseOfClient();
             count.decrementAndGet();
-            countsLike(connection).computeIfPresent(connection.address(), (address, known) -> known == 1 ? null : known - 1);
+            countsLike(connection)
+                    .computeIfPresent(connection.address(), (address, known) -> known == 1 ? null : known - 1);
         }
     }
 

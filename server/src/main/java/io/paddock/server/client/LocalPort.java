@@ -1,10 +1,9 @@
 package io.paddock.server.client;
 
-import java.util.concurrent.atomic.AtomicReference;
-import io.netty.util.AttributeKey;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
@@ -13,8 +12,10 @@ import io.netty.channel.local.LocalAddress;
 import io.netty.channel.local.LocalChannel;
 import io.netty.channel.local.LocalIoHandler;
 import io.netty.channel.local.LocalServerChannel;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * A client port inside this process. Its connections are {@link ClientConnection}s like those from the network, so the
@@ -25,7 +26,8 @@ public final class LocalPort implements AutoCloseable {
     private static final long STOP_MS_MAX = 1_000;
 
     /** Both ends of a connection share it. */
-    private static final AttributeKey<AtomicReference<String>> END_REASON = AttributeKey.valueOf(LocalPort.class, "end");
+    private static final AttributeKey<AtomicReference<String>> END_REASON =
+            AttributeKey.valueOf(LocalPort.class, "end");
 
     private final EventLoopGroup loop;
     private final Channel listening;
@@ -65,8 +67,8 @@ public final class LocalPort implements AutoCloseable {
         }
     }
 
-    /** Connects a client on behalf of {@code caller}, and returns the client's end of the connection. */
-    public Channel connect(ClientOrigin caller, ChannelHandler... client) {
+    /** Connects a client on behalf of {@code caller}, without waiting. The future has the client's end of the connection. */
+    public ChannelFuture connect(ClientOrigin caller, ChannelHandler... client) {
         return new Bootstrap()
                 .group(loop)
                 .channel(LocalChannel.class)
@@ -78,9 +80,7 @@ public final class LocalPort implements AutoCloseable {
                         opened.pipeline().addLast(client);
                     }
                 })
-                .connect(listening.localAddress())
-                .syncUninterruptibly()
-                .channel();
+                .connect(listening.localAddress());
     }
 
     /** Tells a client in this process why the server closes its connection. ZooKeeper's protocol cannot do that. */

@@ -103,8 +103,7 @@ public final class OperatorPorts implements AutoCloseable {
         this.configuredHosts = hostsIn(config);
         this.api = settings.server().servesApi()
                 ? Optional.of(new HttpApi(
-                        config.limits().frameBytesMax(),
-                        config.changeFeed().readersMax()))
+                        config.limits().frameBytesMax(), config.changeFeed().readersMax()))
                 : Optional.empty();
         this.operatorCommands = new OperatorCommands(
                 config, OptionalWork.threads("admin-command", "answer a command on the admin port"));

@@ -1,7 +1,5 @@
 package io.paddock.server.http.api;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.netty.buffer.ByteBuf;
 import io.paddock.acl.Identity;
 import io.paddock.acl.Permission;
@@ -32,6 +30,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A request that is being processed: its parameters, and the session that executes it. Owned by the thread that

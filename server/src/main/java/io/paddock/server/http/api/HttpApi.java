@@ -14,7 +14,6 @@ import io.paddock.server.storage.changes.ChangeFeed;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -63,14 +62,18 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 gate,
                 port,
                 threads,
-new Sessions(port),
+                new Sessions(port),
                 changes,
                 overview,
                 new ChildNames(state),
                 new ZnodePermissions(state, gate.access().rules()),
                 overview.subtrees(),
                 new Semaphore(
-                        (int) Math.max(1, Math.min(RequestThreads.COSTLY_MAX, Runtime.getRuntime().maxMemory() / HEAP_OF_A_LONG_REPLY)),
+                        (int) Math.max(
+                                1,
+                                Math.min(
+                                        RequestThreads.COSTLY_MAX,
+                                        Runtime.getRuntime().maxMemory() / HEAP_OF_A_LONG_REPLY)),
                         true)));
     }
 
@@ -144,7 +147,8 @@ new Sessions(port),
                         Failure.TOO_LONG, "RequestTooLong", "the request is larger than jute.maxbuffer allows");
             }
             boolean isShort = route.onlyWrites() && request.body().length <= RequestThreads.SHORT_BYTES;
-            exchange.takeTurn(isShort ? server.threads().shortWrites() : server.threads().costly());
+            exchange.takeTurn(
+                    isShort ? server.threads().shortWrites() : server.threads().costly());
             if (gate.budget().isFull()) {
                 throw unavailable("clients have used up their memory limit on this server (paddock.clientBytesMax)");
             }

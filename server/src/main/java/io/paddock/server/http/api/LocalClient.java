@@ -3,6 +3,7 @@ package io.paddock.server.http.api;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
@@ -38,6 +39,7 @@ public final class LocalClient {
     private static final Logger LOG = LoggerFactory.getLogger(LocalClient.class);
     private static final int TIMEOUT_PARTS = 3;
 
+    private final ChannelFuture connected;
     private final Channel connection;
     private final CompletableFuture<Reply.Connected> session = new CompletableFuture<>();
     private final Map<Integer, CompletableFuture<Reply>> waiting = new HashMap<>();
@@ -63,10 +65,11 @@ public final class LocalClient {
 
     private LocalClient(LocalPort port, ClientOrigin caller, boolean endsIdle) {
         this.endsIdle = endsIdle;
-        connection = port.connect(
+        connected = port.connect(
                 caller,
                 new LengthFieldBasedFrameDecoder(Integer.MAX_VALUE, 0, Integer.BYTES, 0, Integer.BYTES),
                 new Receiver());
+        connection = connected.channel();
     }
 
     /**
@@ -76,15 +79,19 @@ public final class LocalClient {
      */
     public static LocalClient connect(LocalPort port, ClientOrigin caller, SessionRequest session, Bytes credentials) {
         LocalClient client = new LocalClient(port, caller, session.endsIdle());
-        client.write(RequestWriter.handshake(session.id(), session.password(), session.timeoutMs()));
-        if (credentials.length() > 0) {
-            client.write(RequestWriter.request(0, new Call.Authenticate("digest", credentials)));
-        }
+        client.inLoop(() -> {
+            client.connection.write(RequestWriter.handshake(session.id(), session.password(), session.timeoutMs()));
+            if (credentials.length() > 0) {
+                client.connection.write(RequestWriter.request(0, new Call.Authenticate("digest", credentials)));
+            }
+            client.connection.flush();
+        });
         return client;
     }
 
-    private void write(ByteBuf frame) {
-        connection.eventLoop().execute(() -> connection.writeAndFlush(frame));
+    /** Runs tasks in the event loop, in the order of the calls, once the connection exists. */
+    private void inLoop(Runnable task) {
+        connected.addListener(_ -> task.run());
     }
 
     /** Returns the session once it is open. */
@@ -95,7 +102,7 @@ public final class LocalClient {
     /** Sends a request. The future fails with a {@link DisconnectedException} if the connection ends first. */
     public CompletableFuture<Reply> send(Call call) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        connection.eventLoop().execute(() -> send(call, reply));
+        inLoop(() -> send(call, reply));
         return reply;
     }
 
@@ -125,13 +132,13 @@ public final class LocalClient {
     /** Closes the session, which deletes its ephemerals, after the requests that were sent. */
     public CompletableFuture<Reply> close() {
         CompletableFuture<Reply> closed = send(new Call.Write(new Command.CloseSession()));
-        connection.eventLoop().execute(() -> isEnding = true);
+        inLoop(() -> isEnding = true);
         return closed;
     }
 
     /** Closes the connection. A session that is still open will expire. */
     void disconnect() {
-        connection.close();
+        inLoop(connection::close);
     }
 
     /** Receives replies. */
@@ -142,15 +149,15 @@ public final class LocalClient {
                 take(Reply.of(ByteBufUtil.getBytes(frame)));
                 return;
             }
-            Reply.Connected connected = Reply.Connected.read(frame);
-            if (connected.sessionId() == 0) {
+            Reply.Connected opened = Reply.Connected.read(frame);
+            if (opened.sessionId() == 0) {
                 cause = Cause.NO_SESSION;
                 return;
             }
             cause = Cause.ENDED;
-            session.complete(connected);
+            session.complete(opened);
             if (endsIdle) {
-                closeIfIdle(TimeUnit.MILLISECONDS.toNanos(connected.timeoutMs()) / TIMEOUT_PARTS);
+                closeIfIdle(TimeUnit.MILLISECONDS.toNanos(opened.timeoutMs()) / TIMEOUT_PARTS);
             }
         }
 

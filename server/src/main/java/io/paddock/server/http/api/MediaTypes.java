@@ -22,7 +22,9 @@ final class MediaTypes {
     /** Returns the type in lower case, without its parameters. */
     static String typeOf(String header) {
         int end = header.indexOf(';');
-        return (end < 0 ? header : header.substring(0, end)).toLowerCase(Locale.ROOT).strip();
+        return (end < 0 ? header : header.substring(0, end))
+                .toLowerCase(Locale.ROOT)
+                .strip();
     }
 
     /** Returns whether {@code Accept} names raw data, and does not prefer JSON. */

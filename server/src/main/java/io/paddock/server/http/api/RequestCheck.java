@@ -160,7 +160,8 @@ final class RequestCheck {
         String type = MediaTypes.typeOf(request.header("content-type"));
         if (operation.body().equals(ApiOperation.Body.NONE)) {
             // Clients of JSON APIs send an empty object if they have nothing to send.
-            if (!NO_BODY.matcher(new String(request.body(), StandardCharsets.UTF_8).strip()).matches()) {
+            if (!NO_BODY.matcher(new String(request.body(), StandardCharsets.UTF_8).strip())
+                    .matches()) {
                 throw Failure.badRequest("this operation takes no body");
             }
         } else if (operation.body().type().equals(ApiNames.JSON)
@@ -172,9 +173,10 @@ final class RequestCheck {
     }
 
     private boolean listsOnly(String header, String coding) {
-        return !request.headers().containsKey(header) || Arrays.stream(request.header(header).split(",", -1))
-                .map(each -> each.strip().toLowerCase(Locale.ROOT))
-                .allMatch(each -> each.isEmpty() || each.equals(coding));
+        return !request.headers().containsKey(header)
+                || Arrays.stream(request.header(header).split(",", -1))
+                        .map(each -> each.strip().toLowerCase(Locale.ROOT))
+                        .allMatch(each -> each.isEmpty() || each.equals(coding));
     }
 
     private boolean isRead() {

@@ -38,7 +38,8 @@ public final class RequestThreads implements Executor, AutoCloseable {
      * would delay the apply thread. Call this before the process has its first virtual thread.
      */
     public static void reserveCarriers() {
-        int carriers = Math.max(COSTLY_MAX + SPARE_CARRIERS, Runtime.getRuntime().availableProcessors());
+        int carriers =
+                Math.max(COSTLY_MAX + SPARE_CARRIERS, Runtime.getRuntime().availableProcessors());
         System.getProperties().putIfAbsent(CARRIERS, Integer.toString(carriers));
     }
 

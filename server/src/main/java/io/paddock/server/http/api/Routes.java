@@ -1,9 +1,9 @@
 package io.paddock.server.http.api;
 
-import java.util.stream.Collectors;
-import java.util.Map;
 import io.paddock.server.http.api.ApiOperation.Replies;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** All operations. The dispatcher, the check of parameters and the OpenAPI document use this table. Immutable. */
@@ -47,7 +47,8 @@ final class Routes {
                 .flatMap(List::stream)
                 .toList();
         byResource = routes.stream()
-                .collect(Collectors.groupingBy(route -> resourceOf(route.operation().template())));
+                .collect(Collectors.groupingBy(
+                        route -> resourceOf(route.operation().template())));
     }
 
     /** Returns the beginning of a path, such as {@code /v1/znodes}. */
@@ -323,8 +324,9 @@ final class Routes {
 
     /** Returns the operation of a request. */
     Route find(String method, String path) throws Failure {
-        List<Route> here =
-                byResource.getOrDefault(resourceOf(path), List.of()).stream().filter(route -> route.operation().isAt(path)).toList();
+        List<Route> here = byResource.getOrDefault(resourceOf(path), List.of()).stream()
+                .filter(route -> route.operation().isAt(path))
+                .toList();
         if (here.isEmpty()) {
             throw new Failure(404, "NoOperation", "there is no such operation; " + DOCUMENT + " lists them");
         }

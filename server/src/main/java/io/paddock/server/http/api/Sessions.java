@@ -7,7 +7,6 @@ import io.paddock.tree.Bytes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 
 /**
  * The sessions of the callers. Each caller has one that is closed after some unused seconds, and any number of leases.
@@ -42,7 +41,7 @@ final class Sessions {
         return known != null ? known : openOnce(key);
     }
 
-    /** Connecting waits for the event loop, which removes sessions. So it must hold no lock of the map. */
+    /** A session that ends at once removes itself, so this holds no lock of the map. */
     private synchronized Session openOnce(Key key) {
         Session known = sessions.get(key);
         return known != null ? known : open(key);
@@ -78,7 +77,8 @@ final class Sessions {
     }
 
     private LocalClient connect(Caller caller, SessionRequest request) {
-        ClientOrigin origin = request.endsIdle() ? caller.origin() : caller.origin().forLease();
+        ClientOrigin origin =
+                request.endsIdle() ? caller.origin() : caller.origin().forLease();
         return LocalClient.connect(port, origin, request, caller.credentials());
     }
 }

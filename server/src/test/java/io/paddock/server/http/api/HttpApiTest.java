@@ -138,7 +138,8 @@ class HttpApiTest {
 
     @Test
     void manyRequestsOfOneCallerWaitForTheirTurn() {
-        assertThat(server.sendAtOnce(5 * RequestThreads.COSTLY_OF_CALLER_MAX, "GET /znodes/?children=stats&linearizable=true"))
+        assertThat(server.sendAtOnce(
+                        5 * RequestThreads.COSTLY_OF_CALLER_MAX, "GET /znodes/?children=stats&linearizable=true"))
                 .containsExactly(200);
     }
 
@@ -146,7 +147,8 @@ class HttpApiTest {
     void concurrentPutsOfANewZnodeAllSucceed() throws Exception {
         assertThat(server.sendAtOnce(200, "PUT /znodes/contested")).containsExactlyInAnyOrder(200, 201);
 
-        assertThat(send("GET /znodes/contested", "").headers().firstValue("etag")).contains("\"199\"");
+        assertThat(send("GET /znodes/contested", "").headers().firstValue("etag"))
+                .contains("\"199\"");
     }
 
     @Test

@@ -55,8 +55,7 @@ class TurnsTest {
                 admitted.add("interrupted");
             }
         });
-        Deadline.in(Duration.ofMinutes(1))
-                .await("the request waits", () -> thread.getState() == Thread.State.WAITING);
+        Deadline.in(Duration.ofMinutes(1)).await("the request waits", () -> thread.getState() == Thread.State.WAITING);
         return thread;
     }
 
