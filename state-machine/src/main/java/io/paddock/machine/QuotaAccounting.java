@@ -17,6 +17,7 @@ import io.paddock.tree.Bytes;
 import io.paddock.tree.Znode;
 import io.paddock.tree.ZnodeOwner;
 import io.paddock.tree.ZnodeStat;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,13 @@ final class QuotaAccounting {
     /** Subtrees whose limits the entry has set or removed, or tried to. */
     private final NavigableSet<String> touched = new TreeSet<>();
 
+    /** The quotas that the entry has used, by their subtrees. */
+    private final Map<String, Quota> quotas = new HashMap<>();
+
+    /** The last look-up among the published quotas. A write asks twice: for the check, and for the count. */
+    private String lastPath = NONE;
+
+    private String lastFloor = NONE;
     private boolean knowsStrict;
 
     /** A change of the usage. Only a strict quota needs its {@link StrictSize}. */
@@ -64,6 +72,10 @@ final class QuotaAccounting {
 
         static Growth ofAcl(Acl before, Acl after) {
             return new Growth(0, 0, ZnodeOwner.PERSISTENT, before, after);
+        }
+
+        private boolean isNone() {
+            return count == 0 && dataBytes == 0 && before.equals(after);
         }
 
         private long bytes(String path, boolean isStrict) {
@@ -89,8 +101,12 @@ final class QuotaAccounting {
 
     /** Forgets the entry's changes after they are published. */
     void clear() {
+        lastPath = NONE;
         if (!touched.isEmpty()) {
             touched.clear();
+        }
+        if (!quotas.isEmpty()) {
+            quotas.clear();
         }
     }
 
@@ -111,16 +127,17 @@ final class QuotaAccounting {
      * @param isEnforced whether quotas apply that are not strict
      */
     boolean wouldExceed(String path, Growth growth, boolean isEnforced) {
-        String root = isEnforced || knowsStrict ? nearest(path) : NONE;
+        String root = (knowsStrict ? !growth.isNone() : isEnforced) ? nearest(path) : NONE;
         if (root.equals(NONE)) {
             return false;
         }
-        Pending usage = overlay.reach(QuotaPaths.usageOf(root));
+        Quota quota = quotas.computeIfAbsent(root, Quota::new);
+        Pending usage = overlay.reach(quota.usage.path);
         if (!usage.exists()) {
             return false;
         }
-        QuotaText limits = QuotaText.parse(overlay.dataOf(overlay.reach(QuotaPaths.limitsOf(root))));
-        QuotaText used = QuotaText.parse(overlay.dataOf(usage));
+        QuotaText limits = quota.limits.of(overlay.reach(quota.limits.path));
+        QuotaText used = quota.usage.of(usage);
         boolean isStrict = knowsStrict && used.isStrict();
         if (!isEnforced && !isStrict) {
             return false;
@@ -179,17 +196,21 @@ final class QuotaAccounting {
 
     /** Counts a change of a znode. */
     void add(String path, Growth growth) {
-        String root = nearest(path);
+        // In earlier formats, such a change counts towards the cost of its entry.
+        String root = knowsStrict && growth.isNone() ? NONE : nearest(path);
         if (root.equals(NONE)) {
             return;
         }
-        Pending usage = overlay.reach(QuotaPaths.usageOf(root));
+        ParsedText text = quotas.computeIfAbsent(root, Quota::new).usage;
+        Pending usage = overlay.reach(text.path);
         if (usage.exists()) {
-            QuotaText used = QuotaText.parse(overlay.dataOf(usage));
+            QuotaText used = text.of(usage);
             boolean isStrict = knowsStrict && used.isStrict();
             boolean isOfAcl = growth.count() == 0 && !growth.after().equals(growth.before());
             if (isStrict || !isOfAcl) {
-                rewrite(usage, used.plus(growth.count(), growth.bytes(path, isStrict)));
+                QuotaText next = used.plus(growth.count(), growth.bytes(path, isStrict));
+                rewrite(usage, next);
+                text.remember(usage, next);
             }
         }
     }
@@ -223,9 +244,12 @@ final class QuotaAccounting {
     }
 
     private String floor(String path) {
-        String ofPublished = published.floor(path);
+        if (!path.equals(lastPath)) {
+            lastPath = path;
+            lastFloor = published.floor(path);
+        }
         String ofTouched = Objects.requireNonNullElse(touched.floor(path), NONE);
-        return ofTouched.compareTo(ofPublished) > 0 ? ofTouched : ofPublished;
+        return ofTouched.compareTo(lastFloor) > 0 ? ofTouched : lastFloor;
     }
 
     private static int commonLength(String one, String other) {
@@ -236,8 +260,9 @@ final class QuotaAccounting {
         return length;
     }
 
+    /** Takes a result of {@link #floor}, which is either published or touched. */
     private boolean hasLimits(String root) {
-        return touched.contains(root) ? overlay.reach(QuotaPaths.limitsOf(root)).exists() : published.hasLimits(root);
+        return !touched.contains(root) || overlay.reach(QuotaPaths.limitsOf(root)).exists();
     }
 
     /** Counts a whole subtree again: the published znodes, and then the changes of the entry. */
@@ -265,6 +290,43 @@ final class QuotaAccounting {
         rewrite(
                 overlay.reach(usagePath),
                 sum.isStrict ? QuotaText.strictUsage(sum.count, sum.bytes) : QuotaText.usage(sum.count, sum.bytes));
+    }
+
+    /** The two znodes of a quota. */
+    private final class Quota {
+        private final ParsedText limits;
+        private final ParsedText usage;
+
+        Quota(String root) {
+            limits = new ParsedText(QuotaPaths.limitsOf(root));
+            usage = new ParsedText(QuotaPaths.usageOf(root));
+        }
+    }
+
+    /** The text of a znode, parsed once for each of its states. Each change or rollback gives it another {@link Znode}. */
+    private final class ParsedText {
+        private final String path;
+        private Znode state = Znode.ABSENT;
+        private QuotaText text = QuotaText.UNSET;
+
+        ParsedText(String path) {
+            this.path = path;
+        }
+
+        @SuppressWarnings("ReferenceEquality")
+        QuotaText of(Pending pending) {
+            if (pending.znode() == state) {
+                meter.addReached(state.stat().dataLength());
+            } else {
+                remember(pending, QuotaText.parse(overlay.dataOf(pending)));
+            }
+            return text;
+        }
+
+        void remember(Pending pending, QuotaText current) {
+            state = pending.znode();
+            text = current;
+        }
     }
 
     /** A number of znodes and of bytes. */
