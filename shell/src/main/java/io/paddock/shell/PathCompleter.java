@@ -56,7 +56,8 @@ final class PathCompleter implements Completer {
     private void completePath(String typed, List<Candidate> candidates) {
         String typedParent = typed.substring(0, typed.lastIndexOf('/') + 1);
         String parent = session.workingPath().resolve(typedParent.isEmpty() ? "." : typedParent);
-        for (String child : session.childrenForCompletion(parent)) {
+        String typedName = typed.substring(typedParent.length());
+        for (String child : session.childrenForCompletion(parent, typedName)) {
             if (isTypable(child)) {
                 // No blank after it, because a slash may follow.
                 candidates.add(new Candidate(joined(typedParent, child), child, null, null, null, null, false));

@@ -6,6 +6,7 @@ import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
+import io.paddock.shell.session.NameSearch;
 import io.paddock.shell.session.ShellSession;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +102,7 @@ final class WordCompletion {
         String typedParent = typed.isEmpty() ? "/" : typed.substring(0, typed.lastIndexOf('/') + 1);
         try {
             String parent = session.workingPath().resolve(typedParent.isEmpty() ? "." : typedParent);
-            return session.zooKeeper().getChildren(parent, false).stream()
+            return NameSearch.find(session.zooKeeper(), parent, typed.substring(typed.lastIndexOf('/') + 1)).stream()
                     .filter(name -> TerminalText.of(name).equals(name))
                     .map(name -> typedParent + name)
                     .toList();

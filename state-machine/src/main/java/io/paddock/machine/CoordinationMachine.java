@@ -88,6 +88,9 @@ public final class CoordinationMachine {
     private volatile ClusterMetadata metadata = ControlCodec.metadata(origins);
     private final AtomicLong lastZxid = new AtomicLong();
 
+    /** Guarded by the publish lock. */
+    private long publishedZnodes;
+
     private CoordinationMachine(StateStore store) {
         this.store = store;
         overlay = new Overlay(store, meter);
@@ -129,6 +132,7 @@ public final class CoordinationMachine {
         }
         decided = positionAt(opened.term(), opened.index());
         position = decided;
+        publishedZnodes = overlay.znodes();
     }
 
     private void createFreshTree() {
@@ -328,7 +332,7 @@ public final class CoordinationMachine {
         if (writes.isEmpty() && !tx.session().exists() && tx.endedSession() == 0) {
             return StepEffects.NONE;
         }
-        return new StepEffects(writes, tx.session(), tx.endedSession());
+        return new StepEffects(writes, tx.session(), tx.endedSession(), overlay.znodes());
     }
 
     private Position positionAt(long term, long index) {
@@ -356,6 +360,7 @@ public final class CoordinationMachine {
         for (int i = 0; i < writes.size(); i++) {
             publish(writes.get(i));
         }
+        publishedZnodes = effects.znodes();
         if (effects.session().exists()) {
             store.publishSession(effects.session());
             sessions.put(effects.session());
@@ -426,6 +431,11 @@ public final class CoordinationMachine {
     /** Returns the position of the last finished entry. Thread-safe, without a lock. */
     public Position position() {
         return position;
+    }
+
+    /** Returns the number of znodes, including the root, as of the last published step. Requires the publish lock. */
+    public long znodes() {
+        return publishedZnodes;
     }
 
     /** Returns the zxid of the last published step. Thread-safe, without a lock. */

@@ -262,7 +262,8 @@ final class QuotaAccounting {
 
     /** Takes a result of {@link #floor}, which is either published or touched. */
     private boolean hasLimits(String root) {
-        return !touched.contains(root) || overlay.reach(QuotaPaths.limitsOf(root)).exists();
+        return !touched.contains(root)
+                || overlay.reach(QuotaPaths.limitsOf(root)).exists();
     }
 
     /** Counts a whole subtree again: the published znodes, and then the changes of the entry. */

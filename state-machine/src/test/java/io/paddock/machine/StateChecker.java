@@ -20,6 +20,7 @@ final class StateChecker {
     static void check(CoordinationMachine machine, InMemoryStateStore store) {
         Position position = machine.position();
         assertThat(position.znodes()).isEqualTo(store.znodes().size());
+        assertThat(machine.znodes()).isEqualTo(store.znodes().size());
         assertThat(position.dataBytes()).isEqualTo(dataBytes(store));
         assertThat(position.digest()).isEqualTo(digest(store));
         store.znodes().forEach((path, stored) -> {

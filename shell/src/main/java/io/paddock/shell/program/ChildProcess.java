@@ -77,12 +77,21 @@ public final class ChildProcess implements AutoCloseable {
         this.graceMs = graceMs;
     }
 
-    /** Starts the watchdog through this main class, and waits until it is ready. */
+    /** Starts the watchdog through this main class. Its JVM takes a moment, in which the caller can do other work. */
     public synchronized void startWatchdog(Class<?> main) {
         requireOpen();
         try {
             watchdog = Optional.of(watchdogCommand(main).start());
-            BufferedReader lines = watchdog.get().inputReader(StandardCharsets.UTF_8);
+        } catch (IOException | URISyntaxException e) {
+            throw noWatchdog(e);
+        }
+    }
+
+    /** Waits until the watchdog that {@link #startWatchdog} has started is ready. */
+    public synchronized void awaitWatchdog() {
+        requireOpen();
+        try {
+            BufferedReader lines = watchdog.orElseThrow().inputReader(StandardCharsets.UTF_8);
             Set<String> errors = new LinkedHashSet<>();
             for (String line = lines.readLine(); !Watchdog.READY.equals(line); line = lines.readLine()) {
                 if (line == null) {
@@ -90,9 +99,13 @@ public final class ChildProcess implements AutoCloseable {
                 }
                 errors.add(line);
             }
-        } catch (IOException | URISyntaxException e) {
-            throw ShellFailure.refused("Cannot start the watchdog of the program: " + e.getMessage());
+        } catch (IOException e) {
+            throw noWatchdog(e);
         }
+    }
+
+    private static ShellFailure noWatchdog(Exception cause) {
+        return ShellFailure.refused("Cannot start the watchdog of the program: " + cause.getMessage());
     }
 
     private ProcessBuilder watchdogCommand(Class<?> main) throws URISyntaxException {
@@ -117,7 +130,7 @@ public final class ChildProcess implements AutoCloseable {
     }
 
     /**
-     * Runs the program after {@link #startWatchdog}, and returns when it has ended with its children. After an exception,
+     * Runs the program after {@link #awaitWatchdog}, and returns when it has ended with its children. After an exception,
      * {@link #close} stops them.
      *
      * @param variables additional environment variables

@@ -50,7 +50,7 @@ public final class OtherSession implements AutoCloseable {
     @Override
     public void close() {
         try {
-            connection.close();
+            connection.closeQuickly();
         } catch (InterruptedException e) {
             // The server expires the session.
             Thread.currentThread().interrupt();

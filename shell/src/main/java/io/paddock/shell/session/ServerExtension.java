@@ -29,6 +29,9 @@ public final class ServerExtension {
     static final String SEQUENCE = FEATURES + "/sequence";
 
     private static final String PAGE_BYTES = "children.page.bytes";
+    /** Few names usually have the same beginning. */
+    private static final int SEARCH_PAGE_BYTES = 16_000;
+
     private static final String TREE_ZNODES = "delete.tree.znodes";
     /** With this version, the server deletes the subtree even if old data has a znode at the path of the request. */
     private static final int ALWAYS_THE_TREE = Integer.MAX_VALUE;
@@ -152,15 +155,22 @@ public final class ServerExtension {
 
     /** Returns the names of all children, which are read in pages. */
     public List<String> children(String path) throws KeeperException, InterruptedException {
-        int pageBytes = Math.min(replyBytesMax(client) / 2, Integer.parseInt(features.get(PAGE_BYTES)));
+        return children(path, "");
+    }
+
+    /** Returns the names of the children that are longer than {@code begin} and begin with it. */
+    List<String> children(String path, String begin) throws KeeperException, InterruptedException {
+        int pageBytesMax = Math.min(replyBytesMax(client) / 2, Integer.parseInt(features.get(PAGE_BYTES)));
+        int pageBytes = begin.isEmpty() ? pageBytesMax : Math.min(pageBytesMax, SEARCH_PAGE_BYTES);
         String parent = client.serverPath(path);
         List<String> names = new ArrayList<>();
         List<String> page;
         do {
-            String last = names.isEmpty() ? "" : names.get(names.size() - 1);
+            String last = names.isEmpty() ? begin : names.get(names.size() - 1);
             String request = FEATURES + "/children/" + pageBytes + "=" + last + (parent.equals("/") ? "" : parent);
             page = new String(read(request, path), StandardCharsets.UTF_8)
                     .lines()
+                    .takeWhile(name -> name.startsWith(begin))
                     .toList();
             names.addAll(page);
         } while (!page.isEmpty());

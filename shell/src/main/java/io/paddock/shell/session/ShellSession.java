@@ -386,24 +386,14 @@ public final class ShellSession {
     }
 
     /**
-     * Returns the names of a znode's children, or none if they are not available at once, because a prompt must not
+     * Returns the children that can complete the beginning of a name, or none if they are not available at once, because a prompt must not
      * block.
      */
-    public List<String> childrenForCompletion(String path) {
-        CompletableFuture<List<String>> names = new CompletableFuture<>();
-        Optional<Connection> current = connection().filter(it -> it.phase() == Connection.Phase.CONNECTED);
-        if (current.isEmpty()) {
-            return List.of();
-        }
-        current.get()
-                .zooKeeper()
-                .getChildren(
-                        path,
-                        false,
-                        (rc, p, ctx, children) -> names.complete(children == null ? List.of() : children),
-                        null);
-        return names.completeOnTimeout(List.of(), COMPLETION_TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .join();
+    public List<String> childrenForCompletion(String path, String begin) {
+        return connection()
+                .filter(it -> it.phase() == Connection.Phase.CONNECTED)
+                .map(it -> NameSearch.within(COMPLETION_TIMEOUT_MS, it.zooKeeper(), path, begin))
+                .orElse(List.of());
     }
 
     /** Whether the servers of a client, which a session of this shell made, take a write with so much data. */

@@ -303,7 +303,7 @@ public final class ClientReads {
     }
 
     private UnloadedRecords count(
-            PendingRequest read, Call.CountDescendants call, ReadView view, OptionalLong descendants) {
+            PendingRequest read, Call.CountDescendants call, ReadView view, OptionalLong counted) {
         Optional<Znode> found = ReadPaths.znode(view, call.path());
         if (found.isEmpty()) {
             return missing(ColdKey.Part.ZNODE, call.path());
@@ -312,6 +312,9 @@ public final class ClientReads {
         if (refusal != ErrorCode.OK) {
             return error(read, refusal);
         }
+        OptionalLong descendants = ZnodePath.isRoot(ReadPaths.normal(call.path()))
+                ? OptionalLong.of(state.machine().znodes() - 1)
+                : counted;
         if (descendants.isEmpty()) {
             return new UnloadedRecords(
                     Set.of(new ColdKey(ColdKey.Part.ZNODE, ReadPaths.normal(call.path()))),

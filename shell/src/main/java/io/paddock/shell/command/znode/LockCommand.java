@@ -105,21 +105,22 @@ public final class LockCommand implements ShellCommand {
             throws KeeperException, InterruptedException {
         try (OtherSession session = call.session().open(call.session().servers())) {
             LeaseTimes times = times(call, session.zooKeeper().getSessionTimeout());
-            String label = "pid " + ProcessHandle.current().pid() + " on "
-                    + LocalNames.host(call.host().environment());
-            Contender contender = new Contender(session, queue, label.getBytes(StandardCharsets.UTF_8));
             ChildProcess child = new ChildProcess(times.graceMs());
             ExitHook hook = releaseOnExit(child, session);
             try (hook;
                     child) {
+                // A candidate may wait for months, during which an upgrade removes the watchdog's jar.
+                child.startWatchdog(call.host().watchdogMain());
+                String label = "pid " + ProcessHandle.current().pid() + " on "
+                        + LocalNames.host(call.host().environment());
+                Contender contender = new Contender(session, queue, label.getBytes(StandardCharsets.UTF_8));
                 String path = contender.enter();
                 hasStood = true;
                 try (Lease lease = Lease.start(session, path, times)) {
                     Map<String, String> variables = new HashMap<>(call.session().variables());
                     variables.put("PADDOCK_LOCK", path);
                     variables.put("PADDOCK_FENCE", Long.toString(contender.fence(path)));
-                    // A candidate may wait for months, during which an upgrade removes the watchdog's jar.
-                    child.startWatchdog(call.host().watchdogMain());
+                    child.awaitWatchdog();
                     awaitTurn(call, queue, contender);
                     if (!lease.awaitFresh()) {
                         throw lost(lease, queue, "not started");
