@@ -89,7 +89,7 @@ final class ShellOptions {
     }
 
     static Optional<ParsedWords> parsePlain(String[] words) {
-        return ParsedWords.ofPlain(OPTIONS, List.of(words));
+        return ParsedWords.ofPlain(OPTIONS, List.of(words), ParsedWords.OptionsEnd.AT_FIRST_ARGUMENT);
     }
 
     static ParsedWords parseWithPicocli(String[] words) {

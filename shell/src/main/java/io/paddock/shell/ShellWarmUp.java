@@ -1,7 +1,9 @@
 package io.paddock.shell;
 
 import io.paddock.provision.SourceReader;
+import io.paddock.shell.command.LocalNames;
 import io.paddock.shell.output.StatText;
+import io.paddock.shell.program.ChildProcess;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,6 +14,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.proto.CreateResponse;
 import org.apache.zookeeper.proto.GetChildren2Response;
@@ -26,7 +29,7 @@ final class ShellWarmUp {
     private ShellWarmUp() {}
 
     /** Runs commands without side effects. */
-    public static void main(String[] words) {
+    public static void main(String[] words) throws InterruptedException {
         run("help");
         run("get", "--help");
         run("--output", "json", "version");
@@ -37,10 +40,22 @@ final class ShellWarmUp {
             throw new UncheckedIOException(e);
         }
         loadAnswers();
+        runProgram();
         byte[] yaml = "a: b".getBytes(StandardCharsets.US_ASCII);
         new SourceReader(Map.of(), () -> yaml, SourceReader.Substitution.IN_FILES).read("-", List.of());
         // This call also loads the classes for the standard streams, and exits.
         Shell.main(new String[] {"version"});
+    }
+
+    /** Does what {@code lock} does with its program. */
+    private static void runProgram() throws InterruptedException {
+        LocalNames.host(Map.of());
+        try (ChildProcess child = new ChildProcess(0)) {
+            child.startWatchdog(WatchdogMain.class);
+            child.awaitWatchdog();
+            long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+            child.run(List.of("/bin/sh", "-c", ":"), Map.of(), () -> deadline, ChildProcess.Orphans.STOP);
+        }
     }
 
     private static void run(String... words) {

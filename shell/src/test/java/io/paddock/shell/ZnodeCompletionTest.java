@@ -23,10 +23,13 @@ class ZnodeCompletionTest {
                 .mapToObj(number -> "/child-of-a-wide-znode-" + number)
                 .sorted()
                 .toList();
-        try (ZooKeeper client = server.client(servers)) {
+        ZooKeeper client = server.client(servers);
+        try {
             client.multi(paths.stream()
                     .map(path -> Op.create(path, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
                     .toList());
+        } finally {
+            client.close();
         }
 
         for (String end : List.of("", "1", "29", "2999", "x")) {

@@ -7,7 +7,6 @@ import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -244,13 +243,14 @@ public final class Syntax {
     }
 
     Optional<ParsedWords> parsePlain(List<String> words) {
-        return ParsedWords.ofPlain(options, words).filter(plain -> accepts(plain.arguments()));
+        return ParsedWords.ofPlain(options, words, ParsedWords.OptionsEnd.AT_DASHES)
+                .filter(plain -> accepts(plain.arguments()));
     }
 
     private boolean accepts(List<String> arguments) {
         boolean isComplete = parameters.stream().skip(arguments.size()).noneMatch(Parameter::isRequired);
         boolean hasRoom = hasRest || arguments.size() <= parameters.size();
-        return isComplete && hasRoom && arguments.stream().noneMatch(word -> word.startsWith("-"));
+        return isComplete && hasRoom;
     }
 
     ParsedWords parseWithPicocli(List<String> words) {
@@ -274,16 +274,15 @@ public final class Syntax {
     }
 
     private void refuseUnknownOptions(List<String> words, ParseResult result) {
-        int endOfOptions = words.indexOf("--");
-        Set<String> optionsPart = new HashSet<>(endOfOptions < 0 ? words : words.subList(0, endOfOptions));
-        for (PositionalParamSpec positional : result.matchedPositionals()) {
-            for (String word : positional.originalStringValues()) {
-                boolean looksLikeOption = word.length() > 1
-                        && word.startsWith("-")
-                        && !NEGATIVE_NUMBER.matcher(word).matches();
-                if (looksLikeOption && optionsPart.contains(word)) {
-                    throw usage("Unknown option: '" + word + "'" + DASH_ADVICE);
-                }
+        int dashes = words.indexOf("--");
+        int afterDashes = dashes < 0 ? 0 : words.size() - dashes - 1;
+        List<String> arguments = ParsedWords.of(result).arguments();
+        int beforeDashes = arguments.size() + result.unmatched().size() - afterDashes;
+        for (String word : arguments.subList(0, Math.clamp(beforeDashes, 0, arguments.size()))) {
+            if (word.length() > 1
+                    && word.startsWith("-")
+                    && !NEGATIVE_NUMBER.matcher(word).matches()) {
+                throw usage("Unknown option: '" + word + "'" + DASH_ADVICE);
             }
         }
     }

@@ -20,18 +20,32 @@ public record ParsedWords(Map<String, List<String>> options, List<String> argume
         arguments = List.copyOf(arguments);
     }
 
+    /** Where the options of a line end. */
+    public enum OptionsEnd {
+        AT_FIRST_ARGUMENT,
+        AT_DASHES
+    }
+
     /**
-     * Reads a plain line: options by their exact names, each once, and then the arguments. Returns nothing for any
-     * other line, which needs Picocli. Its class files are too old for the JVM's class archive, so loading them would
-     * take a third of the time of a single command.
+     * Reads a plain line, which gives its options by their exact names, each once. Returns nothing for any other line,
+     * which needs Picocli. Its class files are too old for the JVM's class archive, so loading them would take a third of
+     * the time of a single command.
      */
-    public static Optional<ParsedWords> ofPlain(List<CommandOption> known, List<String> words) {
+    public static Optional<ParsedWords> ofPlain(List<CommandOption> known, List<String> words, OptionsEnd end) {
         Map<String, CommandOption> byName = new HashMap<>();
         known.forEach(option -> option.names().forEach(name -> byName.put(name, option)));
         Map<String, List<String>> given = new HashMap<>();
+        List<String> arguments = new ArrayList<>();
         int next = 0;
-        while (next < words.size() && words.get(next).startsWith("-")) {
+        while (next < words.size() && (end == OptionsEnd.AT_DASHES || arguments.isEmpty())) {
             String word = words.get(next++);
+            if (!word.startsWith("-")) {
+                arguments.add(word);
+                continue;
+            }
+            if (end == OptionsEnd.AT_DASHES && word.equals("--")) {
+                break;
+            }
             CommandOption option = byName.get(word);
             if (option == null || given.containsKey(word)) {
                 return Optional.empty();
@@ -43,7 +57,8 @@ public record ParsedWords(Map<String, List<String>> options, List<String> argume
             List<String> values = hasValue ? List.of(words.get(next++)) : List.of();
             option.names().forEach(name -> given.put(name, values));
         }
-        return Optional.of(new ParsedWords(given, words.subList(next, words.size())));
+        arguments.addAll(words.subList(next, words.size()));
+        return Optional.of(new ParsedWords(given, arguments));
     }
 
     /** Converts Picocli's result. */
@@ -55,7 +70,8 @@ public record ParsedWords(Map<String, List<String>> options, List<String> argume
             }
         }
         List<String> arguments = new ArrayList<>();
-        result.matchedPositionals().forEach(positional -> arguments.addAll(positional.originalStringValues()));
+        // The list of matches has a parameter again after each option that interrupts its words.
+        result.matchedPositionalsSet().forEach(positional -> arguments.addAll(positional.originalStringValues()));
         return new ParsedWords(given, arguments);
     }
 

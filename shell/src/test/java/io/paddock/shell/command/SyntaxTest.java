@@ -24,8 +24,8 @@ class SyntaxTest {
             Stream.of(syntax.help().split("[\\s,=]+"))
                     .filter(word -> word.startsWith("-"))
                     .forEach(vocabulary::add);
-            for (int i = 0; i < 100; i++) {
-                List<String> words = random.ints(i % 6, 0, vocabulary.size())
+            for (int i = 0; i < 600; i++) {
+                List<String> words = random.ints(i % 8, 0, vocabulary.size())
                         .mapToObj(vocabulary::get)
                         .toList();
                 Optional<ParsedWords> plain = syntax.parsePlain(words);
