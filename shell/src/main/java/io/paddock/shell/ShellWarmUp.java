@@ -36,6 +36,7 @@ final class ShellWarmUp {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String servers = "127.0.0.1:" + silent.getLocalPort();
             run("-s", servers, "--timeout", "200", "--connect-timeout", "100", "get", "-s", "/a");
+            run("-s", servers, "--timeout", "200", "--connect-timeout", "100", "health");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,13 +1,15 @@
 package io.paddock.shell.program;
 
+import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -46,9 +48,19 @@ final class ProcessFamily {
 
     /** Returns the running members, parents first: a script must not start its next step when the current one ends. */
     List<ProcessHandle> find() {
-        ProcessHandle.allProcesses()
-                .filter(process -> read(process, "environ").contains(marker))
-                .forEach(members::add);
+        // ProcessHandle.allProcesses would read a second file of each process.
+        for (String name : Objects.requireNonNullElse(new File("/proc").list(), new String[0])) {
+            if (Character.isDigit(name.charAt(0)) && isMarked(name)) {
+                // The second look makes sure that the handle is not that of a later process with this number.
+                Optional<ProcessHandle> process = ProcessHandle.of(Long.parseLong(name));
+                if (process.isPresent() && isMarked(name)) {
+                    members.add(process.get());
+                }
+            }
+        }
+        if (members.isEmpty()) {
+            return List.of();
+        }
         followDescendants();
         record Ranked(ProcessHandle process, long depth) {}
         return members.stream()
@@ -56,6 +68,10 @@ final class ProcessFamily {
                 .sorted(Comparator.comparingLong(Ranked::depth))
                 .map(Ranked::process)
                 .toList();
+    }
+
+    private boolean isMarked(String pid) {
+        return read(pid, "environ").contains(marker);
     }
 
     private static long depth(ProcessHandle process) {
@@ -103,13 +119,13 @@ final class ProcessFamily {
 
     /** Java counts a zombie as alive, and neither a paused shell nor the first process of some containers reaps one. */
     static boolean isRunning(ProcessHandle process) {
-        String status = read(process, "status");
+        String status = read(Long.toString(process.pid()), "status");
         return process.isAlive() && !(status.contains("\nState:\tZ") && status.contains("\nThreads:\t1\n"));
     }
 
-    private static String read(ProcessHandle process, String file) {
-        try {
-            return Files.readString(Path.of("/proc", Long.toString(process.pid()), file), StandardCharsets.ISO_8859_1);
+    private static String read(String pid, String file) {
+        try (InputStream in = new FileInputStream("/proc/" + pid + "/" + file)) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (IOException unreadable) {
             // The process has ended or belongs to another user, or this is not Linux.
             return "";
