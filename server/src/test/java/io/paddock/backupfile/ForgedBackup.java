@@ -3,6 +3,7 @@ package io.paddock.backupfile;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +34,12 @@ public final class ForgedBackup {
     private ForgedBackup with(String path, int dataLength, long owner, List<SavedAclEntry> acl) {
         SavedStat stat = new SavedStat(1, 2, 3, 4, 5, 6, 7, owner, 1);
         znodes.put(key(path), new SavedZnode(path, new byte[dataLength], stat, acl));
+        return this;
+    }
+
+    public ForgedBackup withText(String path, String text) {
+        SavedStat stat = new SavedStat(1, 2, 3, 4, 5, 6, 7, 0, 1);
+        znodes.put(key(path), new SavedZnode(path, text.getBytes(StandardCharsets.UTF_8), stat, OPEN));
         return this;
     }
 

@@ -23,6 +23,11 @@ public interface CurrentTree {
         return List.of();
     }
 
+    /** Returns whether the format of the ensemble has the quotas of tenants. */
+    default boolean hasStrictQuotas() {
+        return false;
+    }
+
     /** Returns the tree in a store, for the apply thread only. */
     static CurrentTree in(StateStore store) {
         return in(store, EnsembleFormat.CURRENT);
@@ -40,6 +45,11 @@ public interface CurrentTree {
                     store.forEachChild(ZnodePath.RULES, name -> paths.add(ZnodePath.child(ZnodePath.RULES, name)));
                 }
                 return paths.stream().sorted().toList();
+            }
+
+            @Override
+            public boolean hasStrictQuotas() {
+                return FormatFeature.TENANTS.isIn(format);
             }
 
             @Override

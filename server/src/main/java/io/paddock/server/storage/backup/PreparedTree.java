@@ -37,6 +37,7 @@ public record PreparedTree(Path directory, long savedZxid) {
     private static final String PARENTS = "parents";
     private static final String EPHEMERALS = "ephemerals";
     private static final String SIZES = "sizes";
+    private static final String STRICT_SUMS = "strict-sums";
     private static final long READ_TABLE_BYTES_MAX = 32L << 20;
     private static final int TERM_SHIFT = 32;
     /** 2020-01-01. */
@@ -96,8 +97,9 @@ public record PreparedTree(Path directory, long savedZxid) {
                     (path, children) -> changeParent(store, path, stat -> stat.withChildren(children, stat.pzxid())));
             if (usage.hasQuotas()) {
                 PathFile.read(directory.resolve(EPHEMERALS), usage::subtract);
-                PathFile.read(directory.resolve(SIZES), usage::subtractStrictSize);
+                PathFile.read(directory.resolve(SIZES), usage::noteStrictSize);
             }
+            usage.writeStrictSizes(directory.resolve(STRICT_SUMS));
             store.finish(Position.START, savedZxid);
             return new PreparedTree(directory, savedZxid);
         }
@@ -151,6 +153,9 @@ public record PreparedTree(Path directory, long savedZxid) {
             keep(ZnodePath.CONFIG, current, store, zxid);
             for (String path : current.keptRules()) {
                 keep(path, current, store, zxid);
+            }
+            if (current.hasStrictQuotas()) {
+                QuotaUsage.subtractStrictSizes(directory.resolve(STRICT_SUMS), store);
             }
             String[] parent = {""};
             PathFile.read(directory.resolve(EPHEMERALS), (path, dataLength) -> {

@@ -3,11 +3,14 @@ package io.paddock.server.ensemble.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.paddock.acl.Acl;
 import io.paddock.backupfile.ForgedBackup;
 import io.paddock.command.ClusterMetadata.RestoreOutcome;
 import io.paddock.command.Command;
 import io.paddock.command.ControlCodec;
 import io.paddock.command.ControlRecord;
+import io.paddock.quota.QuotaText;
+import io.paddock.quota.StrictSize;
 import io.paddock.server.storage.backup.CurrentTree;
 import io.paddock.server.storage.backup.DryRunVerdict;
 import io.paddock.server.storage.backup.DryRunVerdict.Stage;
@@ -81,6 +84,29 @@ final class StateRestorerTest {
         restore(server, backup);
 
         assertThat(server.machine().position().znodes()).isEqualTo(120_005);
+    }
+
+    /** In format 8, a server of 0.7.0 restores the same backup, and must get the same state. */
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9})
+    void onlyAFormatWithTenantsTakesTheNamesOfEphemeralsOutOfAStrictQuota(int format) throws IOException {
+        String usage = "/zookeeper/quota/a/zookeeper_stats";
+        for (int next = server.machine().format() + 1; next <= format; next++) {
+            server.apply(ControlCodec.encode(new ControlRecord.SetFormat(next)));
+        }
+
+        restore(
+                server,
+                new ForgedBackup()
+                        .with("/a")
+                        .with("/a/own", 5, ForgedBackup.SESSION)
+                        .with("/zookeeper/quota/a")
+                        .with("/zookeeper/quota/a/zookeeper_limits")
+                        .withText(usage, QuotaText.strictUsage(2, 1000).toString()));
+
+        long nameBytes = format == 9 ? StrictSize.withoutData("/a/own", ForgedBackup.SESSION, Acl.OPEN) : 0;
+        assertThat(QuotaText.parse(server.read().get(usage).data()))
+                .isEqualTo(QuotaText.strictUsage(1, 995 - nameBytes));
     }
 
     @Test
