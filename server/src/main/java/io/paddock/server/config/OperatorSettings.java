@@ -15,12 +15,10 @@ import java.util.regex.Pattern;
  * The operators of a server, and the requests that are switched off for them.
  *
  * @param listed {@code paddock.operators}, as the entries of an ACL; empty if it is not set
- * @param isByAcls whether that setting is {@code acls} instead, so that ACLs alone make a client trusted
  * @param allowsSnapshots {@code admin.snapshot.enabled}: whether operators may read or save the whole tree
  * @param allowsRestores {@code admin.restore.enabled}: whether operators may replace the whole tree
  */
-public record OperatorSettings(
-        List<AclEntry> listed, boolean isByAcls, boolean allowsSnapshots, boolean allowsRestores) {
+public record OperatorSettings(List<AclEntry> listed, boolean allowsSnapshots, boolean allowsRestores) {
 
     static final String OPERATORS = "paddock.operators";
 
@@ -35,10 +33,8 @@ public record OperatorSettings(
 
     static OperatorSettings from(SettingSource source, String digestAlgorithm) throws ConfigException {
         Optional<Setting> setting = source.find(OPERATORS);
-        boolean isByAcls = setting.isPresent() && setting.get().plain().equals("acls");
         return new OperatorSettings(
-                setting.isPresent() && !isByAcls ? listed(setting.get(), digestAlgorithm) : List.of(),
-                isByAcls,
+                setting.isPresent() ? listed(setting.get(), digestAlgorithm) : List.of(),
                 source.flag("admin.snapshot.enabled"),
                 source.flag("admin.restore.enabled"));
     }
@@ -70,8 +66,8 @@ public record OperatorSettings(
         if (!listed.isEmpty()) {
             return always + "the identities in paddock.operators.";
         }
-        return always + "all clients that no ACL restricts"
-                + (isByAcls ? "." : "; those clients get no point-in-time recovery, limits or users of sessions.");
+        return always
+                + "all clients that no ACL restricts; those clients get no point-in-time recovery, limits or users of sessions.";
     }
 
     /** Leaves out the hashes of passwords. */
@@ -81,7 +77,7 @@ public record OperatorSettings(
                 .map(entry -> entry.scheme() + ":"
                         + (entry.scheme().equals(AclScheme.DIGEST) ? DigestIds.masked(entry.id()) : entry.id()))
                 .toList();
-        return "OperatorSettings[listed=" + names + ", isByAcls=" + isByAcls + ", allowsSnapshots=" + allowsSnapshots
-                + ", allowsRestores=" + allowsRestores + "]";
+        return "OperatorSettings[listed=" + names + ", allowsSnapshots=" + allowsSnapshots + ", allowsRestores="
+                + allowsRestores + "]";
     }
 }

@@ -228,9 +228,7 @@ final class RestrictionReview {
                 SCHEMES,
                 "clients need not authenticate: expected " + ENFORCE + " to be set as well");
         refuseIf(
-                config.auth().skipsAcl()
-                        && !isMissing(OperatorSettings.OPERATORS)
-                        && !config.operators().isByAcls(),
+                config.auth().skipsAcl() && !isMissing(OperatorSettings.OPERATORS),
                 "skipACL",
                 "makes every client a super user, despite " + OperatorSettings.OPERATORS + ": expected 'no'");
     }

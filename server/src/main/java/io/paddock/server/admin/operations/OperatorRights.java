@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Decides who is an operator, for every way into the server: the super user and the identities in {@code
  * paddock.operators}. Without that setting, a client with all permissions on every znode outside {@code /zookeeper} is
- * one too, because it could do the same with ordinary requests. That is not true of the past and of limits, so it is
- * {@linkplain Sender#isTrusted trusted} only with {@code paddock.operators=acls}. The address of a client earns it
+ * one too, because it could do the same with ordinary requests. That is not true of the past and of limits, so it is not
+ * {@linkplain Sender#isTrusted trusted}. The address of a client earns it
  * nothing, because the clients of a tunnel or a sidecar look local too.
  *
  * <p>Thread-safe. That last check scans a frozen tree in a thread of its own, so no other client waits for it. The
@@ -110,7 +110,7 @@ public final class OperatorRights {
         if (grant.isEmpty()) {
             return Sender.of(identities, Rights.NONE);
         }
-        return new Sender(identities, settings.isByAcls() ? Rights.ACLS : Rights.UNTRUSTED_ACLS, grant);
+        return new Sender(identities, Rights.ACLS, grant);
     }
 
     /** If the tree is open to everybody, the result holds for all clients, so that their number does not matter. */

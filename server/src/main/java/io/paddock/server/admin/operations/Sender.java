@@ -18,8 +18,6 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
     public enum Rights {
         NONE("none"),
         /** It has all permissions on every znode, which does not make it trusted. */
-        UNTRUSTED_ACLS("acls"),
-        /** It has all permissions on every znode, and {@code paddock.operators=acls} trusts such clients. */
         ACLS("acls"),
         /** {@code paddock.operators} lists it. */
         LISTED("listed"),
@@ -52,7 +50,7 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
      * directory may do so even if it is no operator, because that directory has all data.
      */
     public boolean isTrusted() {
-        return isNamed() || rights == Rights.ACLS || identities.contains(AccessPolicy.DATA_READER);
+        return isNamed() || identities.contains(AccessPolicy.DATA_READER);
     }
 
     boolean maySend(Call.Operate wanted) {

@@ -46,7 +46,7 @@ public enum ReservedRequest {
     public enum Senders {
         /** Super users and listed operators. */
         NAMED,
-        /** Those, the readers of the data directory, and all operators with {@code paddock.operators=acls}. */
+        /** Those, and the readers of the data directory. */
         TRUSTED,
         OPERATORS,
         /** Every client. The ACLs of the znodes decide what it gets. */

@@ -29,7 +29,7 @@ class OperationsTest {
     private static Operations running(Operations.Handler handler, Executor worker) {
         return new Operations(
                 (identities, then) -> then.accept(Sender.of(identities, Sender.Rights.LISTED)),
-                new OperatorSettings(List.of(), false, true, true),
+                new OperatorSettings(List.of(), true, true),
                 new Operations.Threads(worker, Runnable::run),
                 request -> handler,
                 AuditLog.off());

@@ -76,7 +76,7 @@ final class OperatorRuleTest {
             server = ensemble.server(1);
             prepare(origin);
             String earlierSecret = "operator-secret:guess";
-            for (String setting : List.of("", LISTED, "acls", "")) {
+            for (String setting : List.of("", LISTED, "")) {
                 server.startWith(setting.isEmpty() ? List.of() : List.of("-Dpaddock.operators=" + setting));
                 server.awaitServing(soon());
                 Path file = server.dataFolder().resolve("operator-secret");
@@ -197,26 +197,23 @@ final class OperatorRuleTest {
             for (String login : List.of(ANN, secret, earlierSecret)) {
                 boolean isNamed = login.equals(secret) || (login.equals(ANN) && setting.equals(LISTED));
                 boolean isOperator = isNamed || (isOpen && !setting.equals(LISTED));
-                boolean isTrusted = isNamed || (isOperator && setting.equals("acls"));
                 String place = "setting '" + setting + "', open " + isOpen + ", " + login;
 
                 for (String source : List.of(HERE, ELSEWHERE)) {
                     assertThat(admitted(source, login))
                             .as(place + " from " + source)
-                            .isEqualTo(expected(isOperator, isTrusted, isNamed));
+                            .isEqualTo(expected(isOperator, isNamed, isNamed));
                 }
                 for (String form : List.of("HTTP/1.1", "HTTP/1.0", "HTTP/1.1\r\nX-Forwarded-For: 127.0.0.1")) {
-                    assertThat(isAdmitted(login, form)).as(place).isEqualTo(isTrusted);
+                    assertThat(isAdmitted(login, form)).as(place).isEqualTo(isNamed);
                 }
             }
             boolean isOperatorByAcls = isOpen && !setting.equals(LISTED);
-            boolean isTrustedByAcls = isOperatorByAcls && setting.equals("acls");
             assertThat(admitted(HERE, proof(secret))).isEqualTo(expected(isOperatorByAcls, true, false));
             assertThat(admitted(ELSEWHERE, proof(secret)))
                     .as("a proof from another address")
-                    .isEqualTo(expected(isOperatorByAcls, isTrustedByAcls, false));
-            assertThat(admitted(HERE, proof(earlierSecret)))
-                    .isEqualTo(expected(isOperatorByAcls, isTrustedByAcls, false));
+                    .isEqualTo(expected(isOperatorByAcls, false, false));
+            assertThat(admitted(HERE, proof(earlierSecret))).isEqualTo(expected(isOperatorByAcls, false, false));
             shell.run("-c", "log /; limit; sessions");
         }
     }

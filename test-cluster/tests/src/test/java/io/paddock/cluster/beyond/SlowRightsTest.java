@@ -42,8 +42,9 @@ final class SlowRightsTest {
         String[] words = Arrays.stream(command.split(" ", -1))
                 .map(word -> word.replace("FILE", folder.resolve("backup").toString()))
                 .toArray(String[]::new);
-        try (LocalEnsemble ensemble = LocalEnsemble.start(
-                        EnsembleSettings.of(ServerKind.PADDOCK, 1).embedded().withConfig("paddock.operators", "acls"));
+        try (LocalEnsemble ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
+                        .embedded()
+                        .withConfig("paddock.operators", "ip:127.0.0.1"));
                 OfficialClient holder = OfficialClient.connect(ensemble.connectString(), 40_000);
                 HoldingRelay relay = new HoldingRelay(ensemble.server(1).address());
                 Socket down = new Socket()) {

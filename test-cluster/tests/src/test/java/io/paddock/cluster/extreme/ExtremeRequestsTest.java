@@ -58,7 +58,7 @@ final class ExtremeRequestsTest {
     private static final boolean IS_LONG_RUN = MINUTES > 0 || System.getProperty("extreme.rounds") != null;
 
     private static final EnsembleSettings SETTINGS = EnsembleSettings.of(ServerKind.PADDOCK, 3)
-            .withConfig("paddock.operators", "acls")
+            .withConfig("paddock.operators", "ip:127.0.0.1")
             .withConfig("maxSessionTimeout", Integer.toString(Sender.SESSION_TIMEOUT_MS))
             .withConfig("paddock.keeperExtensions", "true")
             .withJvmArgument("-Dzookeeper.extendedTypesEnabled=true")

@@ -41,14 +41,13 @@ import org.junit.jupiter.api.io.TempDir;
 /** The shell's limit and sessions on three servers whose tree is open, so that every client is an operator. */
 final class ClientLimitsTest {
     private static final int TIMEOUT_MS = 30_000;
-    private static final String SUPER = "super:secret";
+    private static final String SUPER = "super:pw";
 
     private static LocalEnsemble ensemble;
 
     @BeforeAll
     static void start() throws Exception {
         ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 3)
-                .withConfig("paddock.operators", "acls")
                 .embedded()
                 .withSteadyLeader()
                 .withConfig("audit.enable", "true")
@@ -331,8 +330,8 @@ final class ClientLimitsTest {
 
     @Test
     void limitsThatAreSetAtOnceOnDifferentServersAreAllKept() throws Exception {
-        try (RawClient one = logIn(1, "ann", TIMEOUT_MS);
-                RawClient other = logIn(2, "ann", TIMEOUT_MS)) {
+        try (RawClient one = logIn(1, "super", TIMEOUT_MS);
+                RawClient other = logIn(2, "super", TIMEOUT_MS)) {
             for (int xid = 1; xid <= 3; xid++) {
                 one.send(Requests.setData(xid, "/zookeeper/paddock/limit", "rate=1 sasl:a" + xid));
                 other.send(Requests.setData(xid, "/zookeeper/paddock/limit", "rate=1 sasl:b" + xid));

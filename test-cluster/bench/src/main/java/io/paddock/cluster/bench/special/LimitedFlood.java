@@ -25,6 +25,9 @@ import org.apache.zookeeper.ZooKeeper;
 /** Measures how well a limit protects other clients from one that floods the servers with writes. Owned by one thread. */
 final class LimitedFlood {
     private static final String ROOT = "/paddock-bench-limit";
+    /** The identity of the login {@code ops:secret}. */
+    private static final String OPERATOR = "digest:ops:w4PIv8/Wzcq4qj4/MfEQ8pvUSS4=";
+
     private static final String FLOODED = "/paddock-bench-flood";
     private static final int SESSIONS = 6;
     private static final int KEYS = 100;
@@ -46,7 +49,7 @@ final class LimitedFlood {
             for (OwnServers side : plan.sides()) {
                 try (OwnServers servers = side.with(side.setup()
                         .withSize(plan.amounts().servers().orElse(3))
-                        .with("paddock.operators", "acls"))) {
+                        .with("paddock.operators", OPERATOR))) {
                     servers.start();
                     compare(servers);
                 } catch (IOException | KeeperException e) {
@@ -64,6 +67,7 @@ final class LimitedFlood {
         LoadSpec others = Row.W1.spec(sessions, new Keyspace(KEYS, bytes, false));
         List<OfficialClient> flood = new ArrayList<>();
         try (OfficialClient operator = connect(servers.addresses().get(0))) {
+            operator.zookeeper().addAuthInfo("digest", "ops:secret".getBytes(StandardCharsets.UTF_8));
             operator.zookeeper().create(FLOODED, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             double before = measure(others, servers, "before");
             for (InetSocketAddress address : servers.addresses()) {
