@@ -3,10 +3,12 @@ package io.paddock.server.http.api;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.past.PastQuery;
 import io.paddock.path.ZnodePath;
-import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.subtree.Member;
+import io.paddock.server.request.subtree.Selection;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.ClientStat;
 import io.paddock.server.request.wire.Reply;
+import io.paddock.store.NamePage;
 import io.paddock.tree.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -28,10 +30,17 @@ final class Children {
     /** The store reads a value as a whole, so a longer one has no preview. */
     private static final int PREVIEWED_BYTES_MAX = 64 << 10;
 
+    /** More data needs the memory of a long reply. */
+    private static final int LONG_DATA_BYTES = 256 << 10;
+
+    private static final String NO_AUTH = Failure.nameOf(ErrorCode.NO_AUTH);
+
+    private record Page(List<Member> members, boolean hasMore) {}
+
     private Children() {}
 
     /**
-     * Returns a page of children as fields of a reply.
+     * Returns a page of children as fields of a reply. Their names, stats and data are those of one moment.
      *
      * @param details what to return for each child: names, stats, data or previews
      */
@@ -39,35 +48,83 @@ final class Children {
         int limit = exchange.number(Parameter.LIMIT, 1, LIMIT_MAX)
                 .map(Long::intValue)
                 .orElse(LIMIT);
-        // One more, to find out whether this is the last page.
-        ChildNames.Found found =
-                exchange.children(path, exchange.text(Parameter.AFTER).orElse(""), limit + 1);
-        if (found.error() != ErrorCode.OK) {
-            throw Failure.of(found.error());
+        String after = exchange.text(Parameter.AFTER).orElse("");
+        if (after.contains("/")) {
+            throw Failure.badRequest("after must be the name of a child, without a slash");
         }
-        List<String> names = found.names();
-        List<String> page = names.subList(0, Math.min(names.size(), limit));
-        List<Map<String, Object>> children = new ArrayList<>();
-        int taken = details.equals("names") ? named(page, children) : detailed(exchange, path, page, details, children);
+        String encoding = exchange.text(Parameter.ENCODING).orElse("auto");
+        boolean hasData = details.equals("data");
+        Page page = read(
+                exchange,
+                hasData ? Selection.children(path, after, Selection.Detail.DATA) : Selection.children(path, after),
+                limit);
+        List<String> names = page.members().stream()
+                .map(member -> ZnodePath.nameOf(member.path()))
+                .toList();
+        List<Map<String, Object>> children = new ArrayList<>(names.size());
+        int taken = names.size();
+        switch (details) {
+            case "names" -> names.forEach(name -> children.add(Map.of("name", name)));
+            case "previews" -> taken = addPreviews(exchange, path, names, encoding, children);
+            default -> {
+                for (int i = 0; i < taken; i++) {
+                    children.add(fields(names.get(i), page.members().get(i), hasData, encoding));
+                }
+            }
+        }
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("children", children);
-        fields.put("next", taken < names.size() || found.hasMore() ? names.get(taken - 1) : null);
+        fields.put("next", taken < names.size() || page.hasMore() ? names.get(taken - 1) : null);
         return fields;
     }
 
-    private static int named(List<String> page, List<Map<String, Object>> children) {
-        page.forEach(name -> children.add(Map.of("name", name)));
-        return page.size();
+    private static Page read(Exchange exchange, Selection selection, int limit) throws Failure {
+        List<Member> members = new ArrayList<>();
+        long dataBytes = 0;
+        long nameChars = 0;
+        try (SubtreeMembers found = new SubtreeMembers(exchange, selection)) {
+            if (!found.hasNext(limit + 2) || !found.next().isReadable()) {
+                throw Failure.of(ErrorCode.NO_AUTH);
+            }
+            // One more, to find out whether this is the last page.
+            while (found.hasNext(limit + 1 - members.size())) {
+                if (members.size() == limit || dataBytes >= DATA_BYTES_MAX || nameChars >= NamePage.CHARS_ENOUGH) {
+                    return new Page(members, true);
+                }
+                Member member = found.next();
+                members.add(member);
+                dataBytes += member.data().map(Bytes::length).orElse(0);
+                nameChars += member.path().length() - selection.root().length();
+                if (dataBytes > LONG_DATA_BYTES) {
+                    exchange.awaitTurnForLongReply();
+                }
+            }
+            return new Page(members, false);
+        }
     }
 
-    /** Adds children with their stats. Returns the number of names that were processed, at least 1 of them. */
-    private static int detailed(
-            Exchange exchange, String parent, List<String> page, String details, List<Map<String, Object>> children)
+    private static Map<String, Object> fields(String name, Member member, boolean hasData, String encoding) {
+        Map<String, Object> child = new LinkedHashMap<>();
+        child.put("name", name);
+        member.stat().ifPresent(stat -> child.put("stat", Json.stat(Trees.forClients(stat))));
+        member.data().ifPresent(data -> Json.putData(child, data, encoding));
+        if (member.stat().isEmpty() || (hasData && member.data().isEmpty())) {
+            child.put("error", NO_AUTH);
+        }
+        return child;
+    }
+
+    /**
+     * Adds children with their previews. Reads them singly, so that the long values among them stay on the disk.
+     *
+     * @return the number of names that were processed, at least 1 of them
+     */
+    private static int addPreviews(
+            Exchange exchange, String parent, List<String> page, String encoding, List<Map<String, Object>> children)
             throws Failure, IOException {
         List<Reply> stats = exchange.callAll(page.stream()
                 .<Call>map(name -> new Call.Exists(ZnodePath.child(parent, name), false))
                 .toList());
-        boolean isPreview = details.equals("previews");
         int taken = 0;
         long bytes = 0;
         List<Call> reads = new ArrayList<>();
@@ -79,10 +136,8 @@ final class Children {
                 ClientStat stat = reply.stat();
                 child.put("stat", Json.stat(stat));
                 String path = ZnodePath.child(parent, page.get(taken));
-                if (isPreview) {
-                    addMarks(exchange, path, child);
-                }
-                if (details.equals("data") || (isPreview && stat.dataLength() <= PREVIEWED_BYTES_MAX)) {
+                addMarks(exchange, path, child);
+                if (stat.dataLength() <= PREVIEWED_BYTES_MAX) {
                     readable.add(child);
                     reads.add(new Call.GetData(path, false));
                     bytes += stat.dataLength();
@@ -95,13 +150,7 @@ final class Children {
                 children.add(child);
             }
         }
-        if (!reads.isEmpty()) {
-            addData(
-                    readable,
-                    exchange.callAll(reads),
-                    isPreview,
-                    exchange.text(Parameter.ENCODING).orElse("auto"));
-        }
+        addData(readable, exchange.callAll(reads), encoding);
         return taken;
     }
 
@@ -113,14 +162,13 @@ final class Children {
                 exchange.storedStat(ZnodePath.child(path, PastQuery.MARKER)).isPresent());
     }
 
-    private static void addData(
-            List<Map<String, Object>> children, List<Reply> replies, boolean isPreview, String encoding)
+    private static void addData(List<Map<String, Object>> children, List<Reply> replies, String encoding)
             throws IOException {
         for (int i = 0; i < replies.size(); i++) {
             Map<String, Object> child = children.get(i);
             Reply reply = replies.get(i);
             if (reply.error() == ErrorCode.OK) {
-                Bytes data = isPreview ? start(reply.data()) : reply.data();
+                Bytes data = start(reply.data());
                 child.put("stat", Json.stat(reply.stat()));
                 Json.putData(child, data, encoding);
             } else {

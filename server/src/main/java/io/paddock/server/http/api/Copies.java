@@ -4,15 +4,13 @@ import io.paddock.acl.AclEntry;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
 import io.paddock.server.http.transport.HttpReply;
-import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.subtree.Member;
+import io.paddock.server.request.subtree.Selection;
 import io.paddock.server.request.wire.Call;
-import io.paddock.store.NamePage;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeStat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +30,6 @@ final class Copies {
     private int copied;
     private long bytes;
     private int ephemerals;
-
-    /** The length of the paths below {@link #from} that were found, also of those that are not read yet. */
-    private long namedChars;
 
     private Copies(Exchange exchange, String from, String to, boolean isRecursive) {
         this.exchange = exchange;
@@ -58,11 +53,13 @@ final class Copies {
     }
 
     private HttpReply run() throws Failure, IOException {
-        Deque<String> left = new ArrayDeque<>(List.of(from));
-        while (!left.isEmpty()) {
-            left.addAll(add(left.remove()));
-            if (copied + left.size() > ZNODES_MAX) {
-                throw tooLong();
+        // This request fails if the server does not serve clients.
+        exchange.call(new Call.Exists(from, false));
+        Selection source = Selection.toDepth(
+                from, isRecursive ? Selection.ANY_DEPTH : 0, Selection.Detail.DATA, Selection.Detail.ACL);
+        try (SubtreeMembers members = new SubtreeMembers(exchange, source)) {
+            while (members.hasNext(ZNODES_MAX)) {
+                add(members.next());
             }
         }
         if (copied == 0) {
@@ -77,19 +74,22 @@ final class Copies {
         return Json.reply(201, fields, Map.of("location", ApiNames.ZNODES + ApiNames.encoded(to)));
     }
 
-    /**
-     * Adds the step for a znode. Returns its children if they shall be copied. Reads one znode at a time, because each
-     * may use up the limit.
-     */
-    private List<String> add(String path) throws Failure, IOException {
-        exchange.call(new Call.Exists(path, false));
-        ZnodeStat stat = exchange.storedStat(path).orElseThrow(() -> Failure.of(ErrorCode.NO_NODE));
+    /** Adds the step for a znode. */
+    private void add(Member member) throws Failure {
+        String path = member.path();
+        ZnodeStat stat = member.stat().orElseThrow(() -> Failure.of(ErrorCode.NO_AUTH));
+        if (member.data().isEmpty() || (isRecursive && stat.numChildren() > 0 && !member.isReadable())) {
+            throw Failure.of(ErrorCode.NO_AUTH);
+        }
+        if (copied + ephemerals == ZNODES_MAX) {
+            throw tooLong();
+        }
         if (stat.ephemeralOwner() != 0) {
             ephemerals++;
-            return List.of();
+            return;
         }
-        Bytes data = exchange.call(new Call.GetData(path, false)).data();
-        List<AclEntry> acl = exchange.call(new Call.GetAcl(path)).acl();
+        Bytes data = member.data().get();
+        List<AclEntry> acl = member.acl().orElseThrow();
         if (acl.stream().anyMatch(Acls::hidesHash)) {
             throw new Failure(
                     403,
@@ -106,20 +106,6 @@ final class Copies {
         if (bytes > exchange.frameBytesMax()) {
             throw tooLong();
         }
-        return isRecursive && stat.numChildren() > 0 ? children(path) : List.of();
-    }
-
-    private List<String> children(String path) throws Failure {
-        ChildNames.Found found = exchange.children(path, "", ZNODES_MAX);
-        if (found.error() != ErrorCode.OK) {
-            throw Failure.of(found.error());
-        }
-        namedChars +=
-                NamePage.charsOf(found.children()) + (long) found.children().size() * (path.length() - from.length());
-        if (found.hasMore() || namedChars > exchange.frameBytesMax()) {
-            throw tooLong();
-        }
-        return found.names().stream().map(name -> ZnodePath.child(path, name)).toList();
     }
 
     private static Failure tooLong() {

@@ -4,9 +4,7 @@ import io.paddock.acl.AclEntry;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.request.subtree.Member;
-import io.paddock.server.request.subtree.ReadingException;
 import io.paddock.server.request.subtree.Selection;
-import io.paddock.server.request.subtree.SubtreeReading;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.ClientStat;
 import io.paddock.tree.Bytes;
@@ -36,7 +34,7 @@ final class Trees {
         exchange.call(new Call.Sync(Bytes.EMPTY));
         exchange.awaitTurnForLongReply();
         Selection wanted = Selection.all(path, Selection.Detail.DATA, Selection.Detail.ACL);
-        try (SubtreeReading reading = exchange.server().subtrees().open(wanted, exchange.identities())) {
+        try (SubtreeMembers reading = new SubtreeMembers(exchange, wanted)) {
             List<Member> members = readAll(reading);
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("path", path);
@@ -44,19 +42,15 @@ final class Trees {
             exchange.clusterId().ifPresent(clusterId -> fields.put("history", clusterId));
             fields.put("znodes", members.stream().map(member -> fields(member, encoding)));
             return Json.reply(200, fields, Map.of());
-        } catch (ReadingException failed) {
-            throw Failure.of(failed.error());
         }
     }
 
-    private static List<Member> readAll(SubtreeReading reading) throws ReadingException, Failure {
+    private static List<Member> readAll(SubtreeMembers reading) throws Failure {
         List<Member> members = new ArrayList<>();
         long bytes = 0;
-        while (reading.hasNext()) {
-            for (Member member : reading.next(SubtreeReading.PAGE_BYTES)) {
-                members.add(member);
-                bytes += member.contentBytes();
-            }
+        while (reading.hasNext(ZNODES_MAX + 1 - members.size())) {
+            members.add(reading.next());
+            bytes += members.getLast().contentBytes();
             if (members.size() > ZNODES_MAX || bytes > BYTES_MAX) {
                 throw new Failure(
                         Failure.TOO_LONG,
@@ -103,7 +97,7 @@ final class Trees {
         return fields;
     }
 
-    private static ClientStat forClients(ZnodeStat stat) {
+    static ClientStat forClients(ZnodeStat stat) {
         return new ClientStat(
                 stat.czxid(),
                 stat.mzxid(),
