@@ -14,6 +14,11 @@ public final class LockQueue {
     private static final Pattern NAME = Pattern.compile(
             "((?<!\\p{Alpha})(?:lock|latch)-|__lock__|__WRIT__|__READ__|__rlock__|^x--?\\d+?-)(\\d{10}|-\\d{9,10})$");
 
+    private static final int NUMBER_LENGTH = 10;
+
+    /** A number that has overflowed is negative. */
+    private static final Pattern SEQUENTIAL = Pattern.compile("(?s).+[-\\d]\\d{9}");
+
     private static final Set<String> READERS = Set.of("__READ__", "__rlock__");
 
     /**
@@ -26,6 +31,23 @@ public final class LockQueue {
     private record Child(String name, boolean isShared, String number) {}
 
     private LockQueue() {}
+
+    /**
+     * Returns whether an exclusive contender must wait for a child with a lower number. That is every sequential child, also
+     * of an unknown recipe. Other children, such as the queue of another lock, never leave.
+     */
+    public static boolean isSequential(String name) {
+        return SEQUENTIAL.matcher(name).matches();
+    }
+
+    /** Compares the numbers at the end of two names as strings, like the recipes. A name that is too short comes first. */
+    public static int compareNumbers(String one, String other) {
+        int order = Integer.compare(Math.min(one.length(), NUMBER_LENGTH), Math.min(other.length(), NUMBER_LENGTH));
+        for (int left = Math.min(one.length(), NUMBER_LENGTH); left > 0 && order == 0; left--) {
+            order = Character.compare(one.charAt(one.length() - left), other.charAt(other.length() - left));
+        }
+        return order;
+    }
 
     /** Returns the contenders among these names, in the order in which they get the lock. */
     public static List<Place> of(Collection<String> names) {

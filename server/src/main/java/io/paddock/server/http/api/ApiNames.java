@@ -16,6 +16,9 @@ final class ApiNames {
     /** Followed by the path of a znode. */
     static final String CHANGES = "/v1/changes";
 
+    /** The header with the zxid after which a client follows the changes of what it has read. */
+    static final String ZXID = "paddock-zxid";
+
     static final String RAW = "application/octet-stream";
     static final String JSON = "application/json";
     static final String EVENTS = "text/event-stream";

@@ -5,6 +5,7 @@ import io.paddock.server.client.ClientGate;
 import io.paddock.server.client.LocalPort;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.ZnodePermissions;
+import io.paddock.server.request.state.ChangeWaiters;
 import io.paddock.server.request.subtree.Subtrees;
 import io.paddock.server.storage.changes.ChangeFeed;
 import java.util.concurrent.Semaphore;
@@ -20,8 +21,16 @@ record Backend(
         RequestThreads threads,
         Sessions sessions,
         ChangeFeed changes,
+        WaitingCalls waitingCalls,
+        ChangeWaiters waiters,
         Overview overview,
         ChildNames children,
         ZnodePermissions permissions,
         Subtrees subtrees,
-        Semaphore longReplies) {}
+        Semaphore longReplies) {
+
+    /** Returns whether this server has a leader, or will probably have one in a moment. */
+    boolean isServing() {
+        return gate.isServing() || gate.servesSoon();
+    }
+}

@@ -7,6 +7,7 @@ import io.paddock.server.storage.changes.TreeChange;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Encodes the change feed as Server-Sent Events. Changes are events without a name, so that browsers pass them to
@@ -55,10 +56,24 @@ public final class ChangeEvents implements EventFormat {
             case LOST -> ChangeStream.lost();
             case UNAVAILABLE -> ChangeStream.unavailable();
         };
+        return end("", failure);
+    }
+
+    /**
+     * Returns all events of a stream that cannot begin now. A standard {@code EventSource} never reconnects after a status
+     * other than 200, but does after the end of a stream.
+     *
+     * @param last the place of the reader, which an event without an id would make it forget
+     */
+    static byte[] postponement(Failure failure, Optional<Cursor> last) {
+        return end("\nretry: " + RETRY_MS + last.map(place -> "\nid: " + place).orElse(""), failure);
+    }
+
+    private static byte[] end(String lines, Failure failure) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("error", failure.error());
         fields.put("message", failure.getMessage());
-        return encoded("event: end", fields);
+        return encoded("event: end" + lines, fields);
     }
 
     private static byte[] encoded(String head, Map<String, ?> fields) {

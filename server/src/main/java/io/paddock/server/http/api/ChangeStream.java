@@ -28,9 +28,6 @@ final class ChangeStream {
         BooleanSupplier grantEnd = exchange.grantEnd(path);
         BooleanSupplier hasExpired = () -> loginEnd.getAsBoolean() || grantEnd.getAsBoolean();
         ChangeFeed feed = exchange.changes();
-        if (!feed.isReady() || !exchange.isServing()) {
-            throw unavailable();
-        }
         // A browser that reconnects repeats the URL, and adds the id of the last event.
         Cursor begin = last.or(() -> since).orElseGet(() -> feed.oldest().or(exchange.now()));
         if (isUnknown(exchange, begin)) {
@@ -68,7 +65,7 @@ final class ChangeStream {
     }
 
     /** Returns whether the place is ahead of this server, or the reader names a cluster ID that this server does not have. */
-    private static boolean isUnknown(Exchange exchange, Cursor begin) throws Failure {
+    static boolean isUnknown(Exchange exchange, Cursor begin) throws Failure {
         Optional<String> clusterId = exchange.text(Parameter.HISTORY);
         return exchange.now().isBefore(begin) || (clusterId.isPresent() && !clusterId.equals(exchange.clusterId()));
     }

@@ -20,22 +20,17 @@ final class ClientLimits {
 
     /** A slowed caller can always keep its lease, and end the limit if it is an operator. */
     private static final Set<String> NEVER_SLOWED =
-            Set.of("renewLease", "closeLease", "readLogin", "listLimits", "deleteLimit");
+            Set.of("renewLease", "closeLease", "releaseLock", "readLogin", "listLimits", "deleteLimit");
 
     private ClientLimits() {}
 
     /** Fails if a limit does not admit this request. It does not wait, because it would occupy a connection meanwhile. */
     static void check(ClientGate gate, Caller caller, String operation, int bytes) throws Failure {
-        ActiveLimits active = gate.activeLimits();
-        Optional<Pace> pace = active.isEmpty() ? Optional.empty() : active.paceOf(caller.identities(gate));
+        Optional<Pace> pace = checkBlock(gate, caller);
         if (pace.isEmpty()) {
             return;
         }
         ClientLimit limit = pace.get().limit();
-        if (limit.isBlock()) {
-            throw new Failure(
-                    403, "Blocked", "an operator has blocked " + limit.client().text());
-        }
         if (!NEVER_SLOWED.contains(operation) && !pace.get().admit(bytes, System.nanoTime())) {
             throw new Failure(
                     Failure.BUSY,
@@ -43,6 +38,19 @@ final class ClientLimits {
                     "an operator has limited the requests of " + limit.client().text() + " to " + limit.rate()
                             + " per second; retry later");
         }
+    }
+
+    /** Fails if an operator has blocked the caller. Otherwise, returns the pace that slows it, if any. */
+    static Optional<Pace> checkBlock(ClientGate gate, Caller caller) throws Failure {
+        ActiveLimits active = gate.activeLimits();
+        Optional<Pace> pace = active.isEmpty() ? Optional.empty() : active.paceOf(caller.identities(gate));
+        if (pace.isPresent() && pace.get().limit().isBlock()) {
+            throw new Failure(
+                    403,
+                    "Blocked",
+                    "an operator has blocked " + pace.get().limit().client().text());
+        }
+        return pace;
     }
 
     static HttpReply list(Exchange exchange) throws Failure {

@@ -99,8 +99,8 @@ final class EnsembleRoutes {
                 read(
                         "/v1/locks/{path}",
                         "readLock",
-                        "Returns the holders and waiters among the children of a znode. Requires the permission r on it.",
-                        List.of(Parameter.PATH),
+                        "Returns the holders and waiters among the children of a znode. Requires the permission r on it. Can wait for their next change.",
+                        List.of(Parameter.PATH, Parameter.SINCE, Parameter.HISTORY, Parameter.WAIT),
                         Replies.json(
                                 200,
                                 "Lock",

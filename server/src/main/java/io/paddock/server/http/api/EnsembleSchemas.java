@@ -197,11 +197,25 @@ final class EnsembleSchemas {
                                 listOf(named("Contender"))
                                         .meaning("Ephemerals of no known recipe, which may hold the lock or not."))));
         all.put(
+                "Held",
+                object(
+                        field("path", TEXT),
+                        field("znode", TEXT.meaning("The ephemeral that stands for you in the queue.")),
+                        field(
+                                "fence",
+                                TEXT.with("pattern", "^[0-9]+$")
+                                        .meaning(
+                                                "A number of 64 bits that is higher for each later holder, like the shell's PADDOCK_FENCE."))));
+        all.put(
                 "Contender",
                 object(
                         field("name", TEXT),
                         field("holds", FLAG),
                         field("shared", FLAG.meaning("Whether it asks for a read lock.")),
+                        optional(
+                                "data",
+                                TEXT.orNull().meaning("That of the first holder, if it has at most 1024 bytes.")),
+                        optional("encoding", Schema.oneOf("text", "base64")),
                         optional("created", TIME),
                         optional("session", HEX),
                         optional("address", TEXT),

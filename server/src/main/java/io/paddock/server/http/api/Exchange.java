@@ -54,6 +54,7 @@ final class Exchange implements AutoCloseable {
     private Optional<List<Identity>> identities = Optional.empty();
     private long heldBytes;
     private boolean hasLongReply;
+    private Optional<Session> fixedSession = Optional.empty();
     private Optional<Turns> turn = Optional.empty();
 
     /**
@@ -106,6 +107,9 @@ final class Exchange implements AutoCloseable {
 
     /** Waits for a turn of this kind, which replaces the current one and lasts until this exchange is closed. */
     void takeTurn(Turns kind) throws Failure {
+        if (turn.equals(Optional.of(kind))) {
+            return;
+        }
         leaveTurn();
         try {
             kind.take(key.caller());
@@ -152,7 +156,7 @@ final class Exchange implements AutoCloseable {
 
     /** Returns whether the client asks for raw data instead of JSON. */
     boolean prefersRaw() {
-        return MediaTypes.prefersRaw(request.header("accept"));
+        return MediaTypes.prefersRaw(request);
     }
 
     /** Returns the value of a parameter, which is never empty. */
@@ -228,13 +232,13 @@ final class Exchange implements AutoCloseable {
     /** Executes requests in this order. Returns their replies, which may be errors. */
     List<Reply> callAll(List<Call> calls) throws Failure {
         long endNanos = end();
-        Session session = server.sessions().of(key);
+        Session session = fixedSession.orElseGet(() -> server.sessions().of(key));
         try {
             return await(session, calls, endNanos);
         } catch (DisconnectedException ended) {
             // The server closes unused sessions, possibly just before this request.
             boolean mayRepeat = !ended.wasSent() || calls.stream().allMatch(Exchange::changesNothing);
-            if (!mayRepeat || ended.reason() != DisconnectedException.Cause.ENDED) {
+            if (fixedSession.isPresent() || !mayRepeat || ended.reason() != DisconnectedException.Cause.ENDED) {
                 throw failure(ended);
             }
             session = server.sessions().replace(session);
@@ -304,6 +308,35 @@ final class Exchange implements AutoCloseable {
         if (key.lease().isPresent()) {
             call(new Call.Ping());
         }
+    }
+
+    /**
+     * Sends all further requests of a lease over its current connection, and fails them once that has ended. A new connection
+     * would take the lease away from a server where its holder has continued.
+     *
+     * @return the session, if the request has a lease
+     */
+    Optional<Session> stayWithLease() throws Failure {
+        renewLease();
+        fixedSession = key.lease().map(_ -> server.sessions().of(key));
+        return fixedSession;
+    }
+
+    /** Fails if the login or the grants of the caller have ended since the request began. */
+    void admitAgain() throws Failure {
+        identities = Optional.empty();
+        checkLogin();
+        key.caller().requireGrant(server.gate());
+    }
+
+    /** Returns the caller and its lease. */
+    Sessions.Key key() {
+        return key;
+    }
+
+    /** See {@link HttpRequest#departure}. */
+    CompletableFuture<Void> departure() {
+        return request.departure();
     }
 
     /** Fails if the server does not accept the caller. Works without a leader. */
@@ -398,11 +431,6 @@ final class Exchange implements AutoCloseable {
         return server.changes();
     }
 
-    /** Returns whether this server has a leader, or will probably have one in a moment. */
-    boolean isServing() {
-        return server.gate().isServing() || server.gate().servesSoon();
-    }
-
     /** Returns the place after the last change that clients of this server see. */
     Cursor now() {
         return Cursor.after(server.gate().path().zxid());
@@ -488,6 +516,7 @@ final class Exchange implements AutoCloseable {
         }
     }
 
+    /** Releases the turn and the memory. The exchange may take them again. */
     @Override
     public void close() {
         leaveTurn();

@@ -1,7 +1,9 @@
 package io.paddock.server.http.api;
 
 import io.paddock.outcome.ErrorCode;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
@@ -24,21 +26,38 @@ final class Failure extends Exception {
     private final int status;
     private final String error;
     private final int step;
+    private final transient Map<String, String> headers;
 
     Failure(int status, String error, String message) {
         this(status, error, message, NO_STEP);
     }
 
     private Failure(int status, String error, String message, int step) {
+        this(status, error, message, step, Map.of());
+    }
+
+    private Failure(int status, String error, String message, int step, Map<String, String> headers) {
         super(message, null, false, false);
         this.status = status;
         this.error = error;
         this.step = step;
+        this.headers = headers;
     }
 
     /** Returns a failure because the request itself is wrong. */
     static Failure badRequest(String message) {
         return new Failure(400, nameOf(ErrorCode.BAD_ARGUMENTS), message);
+    }
+
+    /** Returns the failure of a request whose path has only operations with other methods. */
+    static Failure wrongMethod(List<String> methods) {
+        String allowed = String.join(", ", methods).replace("GET", "GET, HEAD");
+        return new Failure(405, "NoOperation", "the allowed methods are " + allowed, NO_STEP, Map.of("allow", allowed));
+    }
+
+    /** Returns the headers that belong to the status. */
+    Map<String, String> headers() {
+        return headers;
     }
 
     /** Returns the failure for an error of the server. */

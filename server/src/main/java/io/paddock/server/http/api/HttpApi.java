@@ -11,6 +11,7 @@ import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.changes.ChangeFeed;
+import io.paddock.server.storage.changes.Cursor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
     private static final String PREFIX = "/v1/";
-    /** Without those of readers of changes. */
+    /** Without those of readers of changes and of waiting calls. */
     private static final int CONNECTIONS_MAX = 1000;
     /** Space for the path and ACL in a request to the server. */
     private static final int HEADER_BYTES = 512;
@@ -64,6 +65,8 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 threads,
                 new Sessions(port),
                 changes,
+                new WaitingCalls(changes, Runtime.getRuntime().maxMemory()),
+                state.waiters(),
                 overview,
                 new ChildNames(state),
                 new ZnodePermissions(state, gate.access().rules()),
@@ -105,11 +108,15 @@ public final class HttpApi implements HttpService, AutoCloseable {
             Route route = routes.find(request.method(), request.path());
             Backend server = served.orElseThrow(() -> unavailable("this server is starting"));
             Sessions.Key key = key(server, request);
+            if (route.operation().isStream() && !(server.changes().isReady() && server.isServing())) {
+                // Until then, outdated access rules could reject a reader, which would not come back.
+                throw ChangeStream.unavailable();
+            }
             key.caller().requireGrant(server.gate());
             ClientLimits.check(server.gate(), key.caller(), route.operation().name(), request.body().length);
             return run(route, request, server, key);
         } catch (Failure failure) {
-            return Json.failure(failure);
+            return refusal(request, failure);
         } catch (RuntimeException fault) {
             return failure(request, fault);
         }
@@ -117,7 +124,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
 
     private HttpReply document(HttpRequest request) throws Failure {
         if (!List.of("GET", "HEAD").contains(request.method())) {
-            throw new Failure(405, "NoOperation", "the only allowed method is GET");
+            throw Failure.wrongMethod(List.of("GET"));
         }
         RequestCheck.check(Routes.READ_DOCUMENT, request);
         return document();
@@ -158,11 +165,21 @@ public final class HttpApi implements HttpService, AutoCloseable {
             return route.handler().answer(exchange);
         } catch (Failure failure) {
             Failure explained = gate.access().rules().isOn() ? failure.withAccessRules() : failure;
-            return Json.failure(
+            return refusal(
+                    request,
                     gate.growth().reason().map(explained::whileDisksAreFull).orElse(explained));
         } catch (IOException | RuntimeException fault) {
             return failure(request, fault);
         }
+    }
+
+    private static HttpReply refusal(HttpRequest request, Failure failure) {
+        if (failure.isPassing()
+                && request.path().startsWith(ApiNames.CHANGES)
+                && MediaTypes.asksFor(request, ApiNames.EVENTS)) {
+            return Json.events(ChangeEvents.postponement(failure, Cursor.parse(request.header("last-event-id"))));
+        }
+        return Json.failure(failure);
     }
 
     /** A failure ends only this reply, not the server. */

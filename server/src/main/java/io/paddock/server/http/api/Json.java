@@ -24,6 +24,8 @@ final class Json {
     /** The reply to a deletion. */
     static final HttpReply NO_CONTENT = new HttpReply(204, headers(Map.of()), new byte[0]);
 
+    static final int NOT_MODIFIED = 304;
+
     private static final int ALWAYS_TEXT_BYTES = 32 << 10;
     private static final int CONTROLS_SHARE = 8;
     private static final String CHALLENGE = "www-authenticate";
@@ -53,9 +55,18 @@ final class Json {
     }
 
     /** Returns the data of a znode unchanged. */
-    static HttpReply raw(Bytes data, ClientStat stat) {
-        Map<String, String> headers = headers(Map.of("etag", etag(stat), "content-type", ApiNames.RAW));
-        return new HttpReply(200, headers, data.array());
+    static HttpReply raw(Bytes data, String etag) {
+        return new HttpReply(200, headers(Map.of("etag", etag, "content-type", ApiNames.RAW)), data.array());
+    }
+
+    /** Returns the reply to a read whose client has the current data. */
+    static HttpReply notModified(String etag) {
+        return new HttpReply(NOT_MODIFIED, headers(Map.of("etag", etag)), new byte[0]);
+    }
+
+    /** Returns a stream of events that ends after these. */
+    static HttpReply events(byte[] events) {
+        return new HttpReply(200, headers(Map.of("content-type", ApiNames.EVENTS)), events);
     }
 
     /** Returns the beginning of a stream. */
@@ -65,11 +76,17 @@ final class Json {
     }
 
     static HttpReply failure(Failure failure) {
+        return failure(failure, Map.of());
+    }
+
+    /** Returns a failure with further fields. */
+    static HttpReply failure(Failure failure, Map<String, String> more) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("error", failure.error());
         fields.put("message", failure.getMessage());
         failure.step().ifPresent(step -> fields.put("step", step));
-        Map<String, String> headers = new HashMap<>();
+        fields.putAll(more);
+        Map<String, String> headers = new HashMap<>(failure.headers());
         if (failure.isPassing()) {
             headers.put("retry-after", "1");
         }

@@ -6,9 +6,12 @@ import io.paddock.clients.LockQueue;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.request.read.ChildNames;
+import io.paddock.server.request.state.ChangeWaiters.Interest;
 import io.paddock.server.request.wire.Call;
+import io.paddock.server.request.wire.Reply;
 import io.paddock.tree.ZnodeOwner;
 import io.paddock.tree.ZnodeStat;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +28,11 @@ final class Locks {
 
     private Locks() {}
 
-    static HttpReply read(Exchange exchange) throws Failure {
+    static HttpReply read(Exchange exchange) throws Failure, IOException {
+        return WaitingRead.answer(exchange, exchange.readablePath(), Interest.CHILD_DATA, Locks::describe);
+    }
+
+    private static HttpReply describe(Exchange exchange) throws Failure, IOException {
         String path = exchange.readablePath();
         Lock lock = Lock.at(
                 path,
@@ -50,11 +57,13 @@ final class Locks {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", lock.path());
         fields.put("contenderCount", queue.size());
-        fields.put(
-                "contenders",
-                shown.stream()
-                        .map(place -> contender(lock, place, stats, clients))
-                        .toList());
+        List<Map<String, Object>> contenders = shown.stream()
+                .map(place -> contender(lock, place, stats, clients))
+                .toList();
+        if (!shown.isEmpty() && shown.getFirst().isHolder()) {
+            addData(exchange, shown.getFirst().name(), stats, contenders.getFirst());
+        }
+        fields.put("contenders", contenders);
         fields.put(
                 "unknown",
                 others.stream()
@@ -62,6 +71,19 @@ final class Locks {
                         .filter(other -> other.containsKey("session"))
                         .toList());
         return Json.reply(200, fields, Map.of());
+    }
+
+    /** The data of a leader tells others where it is. */
+    private static void addData(
+            Exchange exchange, String holder, Map<String, ZnodeStat> stats, Map<String, Object> fields)
+            throws Failure, IOException {
+        if (stats.containsKey(holder) && stats.get(holder).dataLength() <= Contender.DATA_BYTES_MAX) {
+            Reply reply =
+                    exchange.callAll(List.of(new Call.GetData(holder, false))).getFirst();
+            if (reply.error() == ErrorCode.OK) {
+                Json.putData(fields, reply.data(), "auto");
+            }
+        }
     }
 
     private static Map<String, List<String>> children(Exchange exchange, String path) throws Failure {

@@ -1,11 +1,11 @@
 package io.paddock.server.http.api;
 
 import io.paddock.outcome.ErrorCode;
+import io.paddock.server.http.transport.HttpRequest;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 /** Reads the headers {@code Content-Type} and {@code Accept}, and the strings that they describe. */
 final class MediaTypes {
     private static final int UNSUPPORTED_TYPE = 415;
+    private static final String ACCEPT = "accept";
     private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?([^\";\\s]*)");
-    private static final Pattern WEIGHT = Pattern.compile("(?i);\\s*q=(\\d(?:\\.\\d*)?|\\.\\d+)");
 
     private MediaTypes() {}
 
@@ -27,19 +27,24 @@ final class MediaTypes {
                 .strip();
     }
 
-    /** Returns whether {@code Accept} names raw data, and does not prefer JSON. */
-    static boolean prefersRaw(String accept) {
-        double raw = weight(accept, ApiNames.RAW);
-        return raw > 0 && raw >= weight(accept, ApiNames.JSON);
+    /** Returns whether {@code Accept} excludes JSON, or names raw data and does not prefer JSON. */
+    static boolean prefersRaw(HttpRequest request) {
+        double raw = request.weight(ACCEPT, ApiNames.RAW).orElse(0);
+        return excludes(request, ApiNames.JSON)
+                || (raw > 0 && raw >= request.weight(ACCEPT, ApiNames.JSON).orElse(0));
     }
 
-    private static double weight(String accept, String type) {
-        return Arrays.stream(accept.split(",", -1))
-                .filter(range -> typeOf(range).equals(type))
-                .map(WEIGHT::matcher)
-                .mapToDouble(weight -> weight.find() ? Double.parseDouble(weight.group(1)) : 1)
-                .max()
-                .orElse(0);
+    /** Returns whether {@code Accept} gives a type the weight 0. A type that it does not mention is not excluded. */
+    static boolean excludes(HttpRequest request, String type) {
+        return request.headers().containsKey(ACCEPT)
+                && request.weight(ACCEPT, type, type.substring(0, type.indexOf('/')) + "/*", "*/*")
+                                .orElse(1)
+                        == 0;
+    }
+
+    /** Returns whether {@code Accept} asks for a type by its name. */
+    static boolean asksFor(HttpRequest request, String type) {
+        return request.weight(ACCEPT, type).orElse(0) > 0;
     }
 
     /** Returns a body as a string, in the charset of its {@code Content-Type} or else in UTF-8. */

@@ -18,7 +18,11 @@ final class OpenApi {
     private static final Schema FAILURE = Schema.object(
             Schema.field("error", Schema.TEXT.meaning("ZooKeeper's name of the error, such as NoNode.")),
             Schema.field("message", Schema.TEXT),
-            Schema.optional("step", Schema.INT.meaning("The step of a transaction that has failed, from 0 on.")));
+            Schema.optional("step", Schema.INT.meaning("The step of a transaction that has failed, from 0 on.")),
+            Schema.optional(
+                    "zxid",
+                    Schema.HEX.meaning("After the read of a missing znode: its creation follows this transaction.")),
+            Schema.optional("history", Schema.HEX.meaning("The cluster ID to which the zxid belongs.")));
 
     private OpenApi() {}
 
@@ -57,8 +61,11 @@ final class OpenApi {
         ApiOperation.Replies replies = described.replies();
         Map<String, Object> responses = new TreeMap<>();
         replies.statuses()
-                .forEach(status ->
-                        responses.put(status.toString(), described(replies.description(), replies.content())));
+                .forEach(status -> responses.put(
+                        status.toString(),
+                        status == Json.NOT_MODIFIED
+                                ? described("Your copy is current.", Map.of())
+                                : described(replies.description(), replies.content())));
         List.of("4XX", "default")
                 .forEach(status -> responses.put(status, Map.of("$ref", "#/components/responses/Failure")));
         operation.put("responses", responses);

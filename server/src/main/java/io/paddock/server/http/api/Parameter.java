@@ -57,12 +57,18 @@ enum Parameter {
             Place.QUERY,
             "since",
             Type.TEXT,
-            "Returns the changes after this zxid, such as 0x100000005. The default is the current one."),
+            "Only the changes after this zxid count, such as 0x100000005. The default is the current one. A read waits for the first of them."),
+    WAIT(
+            Place.QUERY,
+            "wait",
+            Type.NUMBER,
+            "The longest wait in ms. The default is 30000 for a read with since, and no limit for a lock."),
+    FENCE(Place.QUERY, "fence", Type.NUMBER, "The fencing token with which you got the lock."),
     HISTORY(
             Place.QUERY,
             "history",
             Type.TEXT,
-            "The history in the reply that gave you the zxid. The status is 410 if the ensemble has another one."),
+            "The history in the reply that gave you the zxid. If the ensemble has another one, a stream gets the status 410, and a read does not wait."),
     AT(Place.QUERY, "at", Type.TEXT, "The moment: an age such as 15m, a time such as 2026-03-01T14:30:00Z, or a zxid."),
     LOG_SINCE(Place.QUERY, "since", Type.TEXT, "Lists the changes after this age, time or zxid. The default is 1h."),
     UNTIL(Place.QUERY, "until", Type.TEXT, "Lists the changes up to this age, time or zxid."),
@@ -88,8 +94,12 @@ enum Parameter {
             Place.HEADER,
             "If-Match",
             Type.TEXT,
-            "The version that the znode must have, in quotes like an ETag, or * for any version."),
-    IF_NONE_MATCH(Place.HEADER, "If-None-Match", Type.TEXT, "* creates the znode, and fails if it exists."),
+            "The versions of which the znode must have one, in quotes like an ETag, or * for any version."),
+    IF_NONE_MATCH(
+            Place.HEADER,
+            "If-None-Match",
+            Type.TEXT,
+            "With *, a write creates the znode, and fails if it exists. A read of raw data returns 304 for the current ETag of an earlier read with this header."),
     LEASE(
             Place.HEADER,
             "Paddock-Lease",
@@ -163,7 +173,7 @@ enum Parameter {
 
     /** Returns whether every operation with this parameter needs it. */
     boolean isRequired() {
-        return place == Place.PATH || this == NAME || this == FROM || this == AT;
+        return place == Place.PATH || this == NAME || this == FROM || this == AT || this == FENCE;
     }
 
     Type type() {

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
  * own. So this class knows the headers that change what a request does, and lets all others pass.
  */
 final class RequestCheck {
+    private static final int NOT_ACCEPTABLE = 406;
     private static final int NOT_IMPLEMENTED = 501;
 
     /** No operation honours these headers. */
@@ -62,6 +63,7 @@ final class RequestCheck {
         check.headersOfOperations();
         check.standardHeaders();
         check.body();
+        check.acceptedTypes();
     }
 
     private void query() throws Failure {
@@ -104,7 +106,9 @@ final class RequestCheck {
             if (!honours(parameter)) {
                 throw unsupported(parameter.text());
             }
-            if (request.repeated().headers().contains(name)) {
+            boolean isList = (parameter == Parameter.IF_MATCH || parameter == Parameter.IF_NONE_MATCH)
+                    && operation.parameters().contains(parameter);
+            if (!isList && request.repeated().headers().contains(name)) {
                 throw repeated(parameter.text());
             }
             value(parameter, request.header(name));
@@ -117,8 +121,8 @@ final class RequestCheck {
     }
 
     /**
-     * Every operation renews a lease. A cache may offer the tag of its copy with any read. It always gets the whole reply,
-     * because a tag proves no copy current: a znode that is created again has the same versions again.
+     * Every operation renews a lease. A cache may offer the tag of its copy with any read. Only a znode has a tag, so
+     * the whole reply is right for all other reads.
      */
     private boolean honours(Parameter header) {
         boolean offersCopy = header == Parameter.IF_NONE_MATCH
@@ -169,6 +173,14 @@ final class RequestCheck {
                 : type.startsWith("multipart/")) {
             throw MediaTypes.unsupportedType("this operation does not read the Content-Type " + type + "; send "
                     + operation.body().type());
+        }
+    }
+
+    private void acceptedTypes() throws Failure {
+        Set<String> types = operation.replies().content().keySet();
+        if (!types.isEmpty() && types.stream().allMatch(type -> MediaTypes.excludes(request, type))) {
+            throw Failure.badRequest("Accept excludes every type of the reply: " + String.join(", ", types))
+                    .withStatus(NOT_ACCEPTABLE);
         }
     }
 

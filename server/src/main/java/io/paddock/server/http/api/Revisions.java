@@ -26,7 +26,7 @@ final class Revisions {
                 .filter(place -> place.isBefore(now))
                 .orElse(now);
         ChangeFeed feed = exchange.changes();
-        if (!feed.isReady() || !exchange.isServing() || !feed.awaitAcls(now.zxid())) {
+        if (!feed.isReady() || !exchange.server().isServing() || !feed.awaitAcls(now.zxid())) {
             throw ChangeStream.unavailable();
         }
         boolean isTrusted = exchange.isTrusted();

@@ -6,7 +6,7 @@ import java.io.IOException;
 /**
  * An operation of the API, and the code that executes it. The handler runs on a virtual thread, and may wait.
  *
- * @param onlyWrites whether the handler just sends a write in the caller's session, and returns a short reply
+ * @param onlyWrites whether the handler just sends writes in the caller's session, and returns a short reply
  */
 record Route(ApiOperation operation, Handler handler, boolean onlyWrites) {
 

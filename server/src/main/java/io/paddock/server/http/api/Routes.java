@@ -23,6 +23,7 @@ final class Routes {
             Replies.bytes(ApiNames.JSON, "An OpenAPI document."));
 
     private static final String LEASES = "/v1/leases";
+    private static final String LOCKS = "/v1/locks/{path}";
     private static final String ACLS = "/v1/acls/{path}";
 
     private final List<Route> routes;
@@ -40,6 +41,7 @@ final class Routes {
                         transactions(),
                         imports(),
                         leases(),
+                        locks(),
                         changes(),
                         PastRoutes.all(),
                         EnsembleRoutes.all(),
@@ -80,7 +82,7 @@ final class Routes {
                                 "GET",
                                 ApiNames.ZNODES + "/{path}",
                                 "readZnode",
-                                "Returns the stat and data of a znode, and its children in pages.",
+                                "Returns the stat and data of a znode, and its children in pages. Can wait for their next change.",
                                 List.of(
                                         Parameter.PATH,
                                         Parameter.ENCODING,
@@ -88,11 +90,19 @@ final class Routes {
                                         Parameter.LIMIT,
                                         Parameter.AFTER,
                                         Parameter.LINEARIZABLE,
+                                        Parameter.SINCE,
+                                        Parameter.HISTORY,
+                                        Parameter.WAIT,
                                         Parameter.IF_MATCH,
+                                        Parameter.IF_NONE_MATCH,
                                         Parameter.LEASE),
                                 ApiOperation.Body.NONE,
-                                Replies.json(200, "Znode", "With Accept: application/octet-stream, only the data.")
-                                        .orRaw()),
+                                Replies.json(
+                                                200,
+                                                "Znode",
+                                                "With Accept: application/octet-stream, only the data. The header Paddock-Zxid has the zxid, also with the status 404.")
+                                        .orRaw()
+                                        .or(Json.NOT_MODIFIED)),
                         Znodes::get),
                 Route.ofWrite(
                         new ApiOperation(
@@ -303,6 +313,33 @@ final class Routes {
                         Leases::close));
     }
 
+    private static List<Route> locks() {
+        return List.of(
+                Route.ofWrite(
+                        new ApiOperation(
+                                "PUT",
+                                LOCKS,
+                                "acquireLock",
+                                "Waits until the lease holds the lock, or leads the election. A repeated call keeps its place in the queue.",
+                                List.of(Parameter.PATH, Parameter.WAIT, Parameter.LEASE, Parameter.ACL),
+                                new ApiOperation.Body(
+                                        ApiNames.RAW,
+                                        Schema.BYTES,
+                                        "Up to 1024 bytes for those who look at the holder, such as its address."),
+                                Replies.json(200, "Held", "The fencing token. The status is 409 if the time is over.")),
+                        Contender::acquire),
+                Route.ofWrite(
+                        new ApiOperation(
+                                "DELETE",
+                                LOCKS,
+                                "releaseLock",
+                                "Releases a lock, and keeps the lease.",
+                                List.of(Parameter.PATH, Parameter.FENCE, Parameter.LEASE),
+                                ApiOperation.Body.NONE,
+                                Replies.NONE),
+                        Contender::release));
+    }
+
     private static List<Route> changes() {
         return List.of(new Route(
                 new ApiOperation(
@@ -334,14 +371,7 @@ final class Routes {
         return here.stream()
                 .filter(route -> route.operation().method().equals(wanted))
                 .findFirst()
-                .orElseThrow(() -> new Failure(
-                        405,
-                        "NoOperation",
-                        "the allowed methods are "
-                                + String.join(
-                                        ", ",
-                                        here.stream()
-                                                .map(route -> route.operation().method())
-                                                .toList())));
+                .orElseThrow(() -> Failure.wrongMethod(
+                        here.stream().map(route -> route.operation().method()).toList()));
     }
 }

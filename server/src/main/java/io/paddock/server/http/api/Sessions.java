@@ -7,6 +7,8 @@ import io.paddock.tree.Bytes;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The sessions of the callers. Each caller has one that is closed after some unused seconds, and any number of leases.
@@ -28,8 +30,16 @@ final class Sessions {
      */
     record Key(Caller caller, Optional<Lease> lease) {}
 
-    /** A session that may not be open yet. */
-    record Session(Key key, LocalClient client) {}
+    /**
+     * A session that may not be open yet.
+     *
+     * @param queueing lets one call at a time look for the session's place in the queue of a lock, and then change it
+     */
+    record Session(Key key, LocalClient client, Lock queueing) {
+        Session(Key key, LocalClient client) {
+            this(key, client, new ReentrantLock(true));
+        }
+    }
 
     Sessions(LocalPort port) {
         this.port = port;

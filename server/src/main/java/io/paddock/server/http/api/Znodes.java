@@ -3,6 +3,7 @@ package io.paddock.server.http.api;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.server.http.transport.HttpReply;
+import io.paddock.server.request.state.ChangeWaiters.Interest;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.ClientStat;
 import io.paddock.server.request.wire.OperatorPaths;
@@ -16,16 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The operations on a single znode. */
 final class Znodes {
 
-    private static final int ANY_VERSION = -1;
-
-    /** A proxy that compresses a reply marks its tag as weak (nginx), or adds the encoding to it (Apache, Caddy). */
-    private static final Pattern VERSION = Pattern.compile("(?:W/)?\"(\\d{1,10})(?:-(?:gzip|br|zstd))?\"");
     /** How often a write tries again because another client created or deleted the znode meanwhile. */
     private static final int ATTEMPTS = 5;
 
@@ -33,10 +28,8 @@ final class Znodes {
 
     static HttpReply get(Exchange exchange) throws Failure, IOException {
         String path = exchange.path(false);
-        String encoding = exchange.text(Parameter.ENCODING).orElse("auto");
         Optional<String> details = exchange.text(Parameter.CHILDREN);
         boolean isRaw = exchange.prefersRaw();
-        boolean hasData = isRaw || !encoding.equals("none");
         if (isRaw && details.isPresent()) {
             throw Failure.badRequest("raw data has no children: accept application/json");
         }
@@ -47,18 +40,36 @@ final class Znodes {
             exchange.reject(Parameter.LIMIT, "needs the parameter children");
             exchange.reject(Parameter.AFTER, "needs the parameter children");
         }
-        int version = version(exchange.text(Parameter.IF_MATCH).orElse("*"));
+        Optional<EntityTags> match = EntityTags.of(exchange, Parameter.IF_MATCH);
+        Optional<EntityTags> copies = EntityTags.of(exchange, Parameter.IF_NONE_MATCH);
         if (exchange.flag(Parameter.LINEARIZABLE)) {
             exchange.call(new Call.Sync(Bytes.EMPTY));
         }
+        Interest interest = details.map(kind -> kind.equals("names") ? Interest.CHILD_NAMES : Interest.CHILD_DATA)
+                .orElse(Interest.ZNODE);
+        return WaitingRead.answer(exchange, path, interest, _ -> read(exchange, path, match, copies));
+    }
+
+    private static HttpReply read(
+            Exchange exchange, String path, Optional<EntityTags> match, Optional<EntityTags> copies)
+            throws Failure, IOException {
+        String encoding = exchange.text(Parameter.ENCODING).orElse("auto");
+        boolean isRaw = exchange.prefersRaw();
+        boolean hasData = isRaw || !encoding.equals("none");
         Reply reply = exchange.call(hasData ? new Call.GetData(path, false) : new Call.Exists(path, false));
         Bytes data = hasData ? reply.data() : Bytes.NULL;
         ClientStat stat = reply.stat();
-        if (version != ANY_VERSION && version != stat.version()) {
+        if (match.isPresent() && !match.get().matches(stat.version(), stat.mzxid())) {
             throw Failure.of(ErrorCode.BAD_VERSION);
         }
+        // No tag covers JSON, which also has the stat, the children and the zxid.
+        String etag = isRaw && copies.isPresent() ? EntityTags.exact(stat.version(), stat.mzxid()) : Json.etag(stat);
+        if (copies.isPresent()
+                && (copies.get().isStar() || (isRaw && copies.get().matchesExactly(stat.version(), stat.mzxid())))) {
+            return Json.notModified(etag);
+        }
         if (isRaw) {
-            return Json.raw(data, stat);
+            return Json.raw(data, etag);
         }
         Map<String, Object> fields = Json.fields(path, stat);
         // Changes that this reply may not contain are later than this.
@@ -70,17 +81,18 @@ final class Znodes {
         exchange.storedStat(path)
                 .filter(stored -> stored.czxid() == stat.czxid())
                 .ifPresent(stored -> Json.putKindAndSequence(fields, stored));
+        Optional<String> details = exchange.text(Parameter.CHILDREN);
         if (details.isPresent()) {
             fields.putAll(Children.page(exchange, path, details.get()));
         }
-        return Json.reply(200, fields, Map.of("etag", Json.etag(stat)));
+        return Json.reply(200, fields, Map.of("etag", etag, ApiNames.ZXID, Json.hex(reply.zxid())));
     }
 
     /** Creates the znode, or sets its data. */
     static HttpReply put(Exchange exchange) throws Failure, IOException {
         String path = exchange.path(false);
         Optional<String> unlessMatched = exchange.text(Parameter.IF_NONE_MATCH);
-        Optional<String> match = exchange.text(Parameter.IF_MATCH);
+        Optional<EntityTags> match = EntityTags.of(exchange, Parameter.IF_MATCH);
         if (unlessMatched.isPresent()) {
             if (!unlessMatched.get().equals("*") || match.isPresent()) {
                 throw Failure.badRequest("If-None-Match must be *, without If-Match");
@@ -89,7 +101,7 @@ final class Znodes {
         }
         if (match.isPresent()) {
             checkExisting(exchange, path);
-            Reply reply = exchange.call(set(exchange, path, version(match.get())));
+            Reply reply = exchange.call(set(exchange, path, match.get().versionFor(exchange, path)));
             return changed(path, reply.stat());
         }
         // If this server is behind, the outcome of the first write corrects it.
@@ -100,7 +112,7 @@ final class Znodes {
             }
             Reply reply = isMissing
                     ? create(exchange, path, false)
-                    : exchange.callAll(List.of(set(exchange, path, ANY_VERSION)))
+                    : exchange.callAll(List.of(set(exchange, path, EntityTags.ANY_VERSION)))
                             .get(0);
             boolean hasChanged = reply.error() == (isMissing ? ErrorCode.NODE_EXISTS : ErrorCode.NO_NODE);
             if (!hasChanged || attempt == ATTEMPTS) {
@@ -157,9 +169,9 @@ final class Znodes {
 
     static HttpReply delete(Exchange exchange) throws Failure {
         String path = exchange.path(false);
-        Optional<String> match = exchange.text(Parameter.IF_MATCH);
+        Optional<EntityTags> match = EntityTags.of(exchange, Parameter.IF_MATCH);
         if (!exchange.flag(Parameter.RECURSIVE)) {
-            int version = match.isPresent() ? version(match.get()) : ANY_VERSION;
+            int version = match.isPresent() ? match.get().versionFor(exchange, path) : EntityTags.ANY_VERSION;
             exchange.call(new Call.Write(new Command.Delete(path, version)));
             return Json.NO_CONTENT;
         }
@@ -194,17 +206,6 @@ final class Znodes {
         return Bytes.NULL;
     }
 
-    private static int version(String etag) throws Failure {
-        Matcher version = VERSION.matcher(etag);
-        if (version.matches() && Long.parseLong(version.group(1)) <= Integer.MAX_VALUE) {
-            return Integer.parseInt(version.group(1));
-        }
-        if (etag.equals("*")) {
-            return ANY_VERSION;
-        }
-        throw Failure.badRequest("If-Match must be a version in quotes, such as \"3\", or *");
-    }
-
     private static Creation creation(Exchange exchange, boolean isSequential) throws Failure {
         Creation creation = Creation.of(new Creation.Options(
                 isSequential,
@@ -230,7 +231,7 @@ final class Znodes {
         return replies.get(replies.size() - 1);
     }
 
-    private static List<String> missingParents(Exchange exchange, String path) throws Failure {
+    static List<String> missingParents(Exchange exchange, String path) throws Failure {
         List<String> parents = new ArrayList<>();
         for (int slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
             parents.add(path.substring(0, slash));

@@ -65,7 +65,7 @@ final class ConsoleFile {
         if (request.header("if-none-match").contains(headers.get("etag"))) {
             return new HttpReply(304, with("content-length", String.valueOf(plain.length)), new byte[0]);
         }
-        return request.header("accept-encoding").contains("gzip")
+        return request.weight("accept-encoding", "gzip").orElse(0) > 0
                 ? new HttpReply(200, with("content-encoding", "gzip"), compressed)
                 : new HttpReply(200, headers, plain);
     }

@@ -6,10 +6,12 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -17,6 +19,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -55,7 +59,8 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
             400, "BadArguments", "the URL has a % without two hexadecimal digits; write a percent sign as %25");
 
     /** Several lines of one of these headers form one list. */
-    private static final Set<String> LISTS = Set.of("accept", "content-encoding", "transfer-encoding");
+    private static final Set<String> LISTS =
+            Set.of("accept", "accept-encoding", "content-encoding", "if-match", "if-none-match", "transfer-encoding");
 
     private static final Pattern NOT_ASCII = Pattern.compile("[\\x80-\\xff]");
 
@@ -67,6 +72,9 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
     private boolean isAnswering;
     /** Whether the connection can deliver no further requests. */
     private boolean hasAskedAll;
+
+    /** That of the current request. */
+    private CompletableFuture<Void> departure = new CompletableFuture<>();
 
     /** @param unsentBytes shared by all connections */
     HttpConversation(HttpService service, AtomicLong unsentBytes) {
@@ -86,6 +94,7 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
         Optional<StreamedBody> body = BodyStreamer.bodyOf(request);
         Consumer<HttpReply> sender =
                 reply -> send(context, body.map(rest -> rest.endWith(reply)).orElse(reply));
+        departure = hasAskedAll ? CompletableFuture.completedFuture(null) : new CompletableFuture<>();
         HttpRequest whole;
         try {
             whole = whole(context.pipeline(), request);
@@ -108,7 +117,7 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
         }
     }
 
-    private static HttpRequest whole(ChannelPipeline connection, FullHttpRequest request) {
+    private HttpRequest whole(ChannelPipeline connection, FullHttpRequest request) {
         QueryStringDecoder uri =
                 QueryStringDecoder.builder().semicolonIsNormalChar(true).build(escaped(request.uri()));
         HttpRequest.Repeated repeated = new HttpRequest.Repeated(new HashSet<>(), new HashSet<>());
@@ -142,7 +151,8 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
                 connection.channel().remoteAddress() instanceof InetSocketAddress address ? address : NOWHERE,
                 tls.isPresent(),
                 tls.flatMap(handler -> certificate(handler.engine())),
-                BodyStreamer.bodyOf(request));
+                BodyStreamer.bodyOf(request),
+                departure);
     }
 
     /** Some clients send UTF-8 without percent-encoding it. Netty has made a character of each of those bytes. */
@@ -193,13 +203,26 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
     static FullHttpResponse response(HttpReply reply) {
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()), Unpooled.wrappedBuffer(reply.body()));
-        reply.headers().forEach((name, value) -> response.headers().set(name, value));
+        setHeaders(response, reply);
         // A reply without a body may state the length of the one that it stands for.
         if (reply.status() != HttpResponseStatus.NO_CONTENT.code()
+                && reply.status() != HttpResponseStatus.NOT_MODIFIED.code()
                 && !response.headers().contains(HttpHeaderNames.CONTENT_LENGTH)) {
             response.headers().set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length);
         }
         return response;
+    }
+
+    @SuppressWarnings("JavaUtilDate") // Netty's formatter takes no other type
+    static void setHeaders(HttpResponse response, HttpReply reply) {
+        reply.headers().forEach((name, value) -> response.headers().set(name, value));
+        response.headers().set(HttpHeaderNames.DATE, DateFormatter.format(new Date()));
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        departure.complete(null);
+        context.fireChannelInactive();
     }
 
     @Override
@@ -210,6 +233,7 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
             }
         } else if (event instanceof ChannelInputShutdownEvent) {
             hasAskedAll = true;
+            departure.complete(null);
             closeIfDone(context);
         } else {
             context.fireUserEventTriggered(event);

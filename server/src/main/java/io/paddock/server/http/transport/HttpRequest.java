@@ -5,7 +5,11 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A whole request.
@@ -20,6 +24,7 @@ import java.util.Set;
  * @param isSecure whether the connection uses TLS
  * @param certificate the client's certificate, if the server verified one
  * @param streamedBody replaces {@code body} if the service {@link HttpService#streamsBodyAt asks for that}
+ * @param departure completes if the client closes its side of the connection before the reply, which it may still read
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record HttpRequest(
@@ -32,7 +37,10 @@ public record HttpRequest(
         InetSocketAddress client,
         boolean isSecure,
         Optional<X509Certificate> certificate,
-        Optional<StreamedBody> streamedBody) {
+        Optional<StreamedBody> streamedBody,
+        CompletableFuture<Void> departure) {
+    private static final Pattern WEIGHT = Pattern.compile("(?i);\\s*q=(\\d(?:\\.\\d*)?|\\.\\d+)");
+
     /** Names of parameters, and of headers in lower case. */
     public record Repeated(Set<String> parameters, Set<String> headers) {}
 
@@ -56,12 +64,31 @@ public record HttpRequest(
                 client,
                 isSecure,
                 certificate,
-                Optional.empty());
+                Optional.empty(),
+                new CompletableFuture<>());
     }
 
     /** Returns a header, or an empty text if there is none. */
     public String header(String name) {
         return headers.getOrDefault(name, "");
+    }
+
+    /**
+     * Returns the weight that a header such as {@code Accept} gives to the first of these names that it lists.
+     *
+     * @param names the most specific one first
+     */
+    public OptionalDouble weight(String header, String... names) {
+        String[] items = header(header).split(",", -1);
+        for (String name : names) {
+            for (String item : items) {
+                if (item.split(";", 2)[0].strip().equalsIgnoreCase(name)) {
+                    Matcher weight = WEIGHT.matcher(item);
+                    return OptionalDouble.of(weight.find() ? Double.parseDouble(weight.group(1)) : 1);
+                }
+            }
+        }
+        return OptionalDouble.empty();
     }
 
     /** Returns whether the request shows that it has passed a proxy. */

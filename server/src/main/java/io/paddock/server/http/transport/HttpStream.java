@@ -46,7 +46,7 @@ public final class HttpStream {
     /** Sends the beginning of a reply, and passes on the stream. Runs in the event loop of the connection. */
     static void begin(ChannelHandlerContext context, HttpReply reply, ReplyForm form) {
         HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(reply.status()));
-        reply.headers().forEach((name, value) -> head.headers().set(name, value));
+        HttpConversation.setHeaders(head, reply);
         head.headers().set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
         boolean isChunked = reply.isFile() && form.takesChunks();
         if (isChunked) {

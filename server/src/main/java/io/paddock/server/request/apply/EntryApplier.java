@@ -90,7 +90,7 @@ public final class EntryApplier {
         this.audit = audit;
         this.namespaces = new NamespaceWrites(statistics.namespaces());
         this.onOutdated = onOutdated;
-        this.events = new WatchEvents(state.watches(), wakeups, statistics, state::reservedChanged);
+        this.events = new WatchEvents(state.watches(), state.waiters(), wakeups, statistics, state::reservedChanged);
     }
 
     /** Applies the next entry, which is at {@code index}. Returns what was decided and published. Between two entries, the

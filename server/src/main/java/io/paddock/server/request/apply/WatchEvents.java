@@ -5,6 +5,7 @@ import io.paddock.outcome.Outcome;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Timing;
 import io.paddock.server.request.ConnectedClient;
+import io.paddock.server.request.state.ChangeWaiters;
 import io.paddock.server.request.state.ClientWakeups;
 import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.request.wire.Outbox;
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
 final class WatchEvents {
 
     private final WatchTable<ConnectedClient> watches;
+    private final ChangeWaiters waiters;
     private final ClientWakeups wakeups;
     private final ServerStatistics statistics;
     private final Consumer<String> onReserved;
@@ -26,10 +28,12 @@ final class WatchEvents {
     /** @param onReserved the watch of this server itself, on the znodes below {@link OperatorPaths#ROOT} */
     WatchEvents(
             WatchTable<ConnectedClient> watches,
+            ChangeWaiters waiters,
             ClientWakeups wakeups,
             ServerStatistics statistics,
             Consumer<String> onReserved) {
         this.watches = watches;
+        this.waiters = waiters;
         this.wakeups = wakeups;
         this.statistics = statistics;
         this.onReserved = onReserved;
@@ -41,6 +45,7 @@ final class WatchEvents {
             if (change.path().startsWith(OperatorPaths.ROOT)) {
                 onReserved.accept(change.path());
             }
+            waiters.changed(change);
             int notified = watches.trigger(change, new Sender(change));
             if (notified > 0) {
                 statistics.measured(timing(change.kind()), notified);

@@ -38,6 +38,7 @@ public final class PublishedState {
     private final MemoryBudget budget;
     private final DigestHistory digests = new DigestHistory();
     private final TreeGrants grants = new TreeGrants();
+    private final ChangeWaiters waiters;
 
     /** A snapshot or a restore replaces both at once. */
     private record Current(StateStore store, CoordinationMachine machine) {}
@@ -60,6 +61,7 @@ public final class PublishedState {
         this.watches = new WatchTable<>(budget);
         this.current = new Current(store, machine);
         this.zxid = machine.position().zxid();
+        this.waiters = new ChangeWaiters(zxid);
         updateBudget();
     }
 
@@ -129,6 +131,11 @@ public final class PublishedState {
     /** Returns the watches of this server's clients. Thread-safe; a read adds its watch under the lock. */
     public WatchTable<ConnectedClient> watches() {
         return watches;
+    }
+
+    /** Returns the threads of this server that wait for changes. Thread-safe. */
+    public ChangeWaiters waiters() {
+        return waiters;
     }
 
     /** Returns the clients with all permissions on the whole tree. Thread-safe. */
@@ -233,6 +240,7 @@ public final class PublishedState {
         attached.values().forEach(client -> client.abandon("the state was replaced"));
         current = new Current(newStore, newMachine);
         zxid = newMachine.position().zxid();
+        waiters.replaced(zxid);
         digests.clear();
         grants.revokeAll();
         limitsListener.run();

@@ -171,6 +171,11 @@ public final class ChangeFeed implements AutoCloseable {
         return readers.get();
     }
 
+    /** Returns the limit for readers. */
+    public int readersMax() {
+        return readersMax;
+    }
+
     /** Reserves the place of a reader, or returns false if there are too many. */
     public boolean reserve() {
         if (readers.incrementAndGet() > readersMax) {
@@ -180,7 +185,8 @@ public final class ChangeFeed implements AutoCloseable {
         return true;
     }
 
-    private void release() {
+    /** Frees a reserved place that was not passed to {@link #follow}. */
+    public void release() {
         readers.decrementAndGet();
     }
 

@@ -10,12 +10,16 @@ import io.paddock.server.config.ConfigException;
 import io.paddock.server.config.ConfigLoader;
 import io.paddock.server.config.HostPort;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +34,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A server in this process with the HTTP API, and a client for it, which compares each reply with the OpenAPI document. */
 final class ApiServer implements AutoCloseable {
@@ -150,6 +155,28 @@ final class ApiServer implements AutoCloseable {
                 client.send(request(user, request, body, headers), BodyHandlers.ofString(StandardCharsets.UTF_8));
         contract.check(reply, body);
         return reply;
+    }
+
+    /** Sends a request that may wait. */
+    CompletableFuture<HttpResponse<String>> begin(String user, String request, String... headers) {
+        return client.sendAsync(request(user, request, new byte[0], headers), BodyHandlers.ofString());
+    }
+
+    /** Returns a connection on which the user {@code me} has sent a request without a body. */
+    SocketChannel open(String request, String... lines) throws IOException {
+        String login = Base64.getEncoder().encodeToString("me:secret".getBytes(StandardCharsets.UTF_8));
+        String text = request.replace(" ", " /v1") + " HTTP/1.1\r\nConnection: close\r\nAuthorization: Basic " + login
+                + "\r\n" + Stream.of(lines).map(line -> line + "\r\n").collect(Collectors.joining()) + "\r\n";
+        SocketChannel connection = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        connection.write(StandardCharsets.UTF_8.encode(text));
+        return connection;
+    }
+
+    /** Returns all that arrives on a connection, and closes it. */
+    static String replyOn(SocketChannel connection) throws IOException {
+        try (connection) {
+            return new String(Channels.newInputStream(connection).readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     private HttpRequest request(String user, String request, byte[] body, String... headers) {

@@ -39,7 +39,7 @@ final class Contract {
             return;
         }
         JsonNode response = document.at("/components/responses/Failure");
-        if (reply.statusCode() < 300) {
+        if (reply.statusCode() < 400) {
             JsonNode operation = operationOf(reply);
             response = operation.path("responses").path(String.valueOf(reply.statusCode()));
             assertThat(response.isObject()).as("%s is documented", reply).isTrue();

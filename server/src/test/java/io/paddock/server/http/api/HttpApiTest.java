@@ -103,6 +103,71 @@ class HttpApiTest {
     }
 
     @Test
+    void aWriteAppliesIfAnyTagOfItsListMatches() throws Exception {
+        send("PUT /znodes/listed", "one");
+
+        assertThat(send("PUT /znodes/listed", "two", "If-Match", "\"7\", \"a,b\", \"0\"")
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(send("PUT /znodes/listed", "x", "If-Match", "\"0\", \"2\"").statusCode())
+                .isEqualTo(412);
+        assertThat(send("DELETE /znodes/listed", "", "If-Match", "\"other\"").statusCode())
+                .isEqualTo(412);
+        assertThat(send("PUT /znodes/listed", "x", "If-Match", "\"1\" 2").statusCode())
+                .isEqualTo(400);
+        assertThat(send("GET /znodes/listed", "", "If-Match", "\"0\",\"1\"").body())
+                .contains("two");
+        assertThat(send("DELETE /znodes/listed", "", "If-Match", "\"0\"", "If-Match", "\"1\"")
+                        .statusCode())
+                .isEqualTo(204);
+    }
+
+    @Test
+    void aCopyIsCurrentOnlyUntilItsZnodeIsCreatedAgain() throws Exception {
+        send("PUT /znodes/cached", "old");
+        String tag = readUnless("\"0\"").headers().firstValue("etag").orElseThrow();
+        assertThat(readUnless("\"5\", " + tag).statusCode()).isEqualTo(304);
+
+        send("DELETE /znodes/cached", "", "If-Match", tag);
+        send("PUT /znodes/cached", "new");
+
+        assertThat(List.of(readUnless(tag).body(), readUnless("\"0\"").body())).containsOnly("new");
+        assertThat(readUnless("*").statusCode()).isEqualTo(304);
+        assertThat(send("PUT /znodes/cached", "", "If-Match", tag).statusCode()).isEqualTo(412);
+    }
+
+    private static HttpResponse<String> readUnless(String tags) throws IOException, InterruptedException {
+        return send("GET /znodes/cached", "", "Accept", ApiNames.RAW, "If-None-Match", tags);
+    }
+
+    @Test
+    void aTypeWithTheWeightZeroIsNeverSent() throws Exception {
+        assertThat(send("PUT /znodes/weighed", "raw", "Accept", "application/json;q=0")
+                        .statusCode())
+                .isEqualTo(406);
+        assertThat(send("PUT /znodes/weighed", "raw", "Accept", "*/*;q=0, application/json")
+                        .statusCode())
+                .isEqualTo(201);
+
+        assertThat(send("GET /znodes/weighed", "", "Accept", "application/json;q=0, */*")
+                        .body())
+                .isEqualTo("raw");
+        assertThat(send("GET /znodes/weighed", "", "Accept", "application/*; q=0.0")
+                        .statusCode())
+                .isEqualTo(406);
+    }
+
+    @Test
+    void aWrongMethodGetsTheAllowedOnesAndEachReplyItsDate() throws Exception {
+        HttpResponse<String> reply = send("PATCH /locks/a", "");
+
+        assertThat(reply.headers().firstValue("allow").orElseThrow().split(", ", -1))
+                .containsExactlyInAnyOrder("GET", "HEAD", "PUT", "DELETE");
+        assertThat(reply.headers().firstValue("date").orElseThrow())
+                .matches("[A-Z][a-z]{2}, \\d\\d [A-Z][a-z]{2} \\d{4} \\d\\d:\\d\\d:\\d\\d GMT");
+    }
+
+    @Test
     void binaryDataStaysUnchanged() throws Exception {
         byte[] data = {0, -1, 10, -128};
         server.sendAs("me:secret", "PUT /znodes/binary", data);

@@ -165,6 +165,11 @@ class RequestSlipsTest {
             case "importZnodes" -> plain.body("{\"steps\": [{\"create\": \"/s/b\", " + acl + "}]}");
             case "renewLease", "closeLease" ->
                 plain.header("Paddock-Lease: " + lease.get("lease").asString());
+            case "acquireLock" ->
+                plain.header("Paddock-Lease: " + lease.get("lease").asString());
+            case "releaseLock" ->
+                plain.query("fence=1")
+                        .header("Paddock-Lease: " + lease.get("lease").asString());
             case "readPastTree" -> plain.query("at=0s");
             case "putLimit" -> plain.body("{\"client\": \"digest:new\", \"rate\": 5, \"seconds\": 600}");
             case "deleteLimit" -> plain.query("client=digest:old");
@@ -256,7 +261,10 @@ class RequestSlipsTest {
         List<Slip> slips = new ArrayList<>();
         lines.forEach(line -> slips.add(new Slip(line.substring(0, line.indexOf(':')), valid.header(line))));
         slips.add(new Slip("If-Match", valid.header("If-Match: \"99\""), 412));
-        slips.add(new Slip("If-None-Match", valid.header("If-None-Match: *"), 412));
+        slips.add(new Slip(
+                "If-None-Match",
+                valid.header("If-None-Match: *"),
+                valid.method().equals("GET") ? 304 : 412));
         slips.add(new Slip(
                 "Content-Type", valid.header("Content-Type: " + ApiNames.RAW).header("Content-Type: text/xml")));
         return slips;

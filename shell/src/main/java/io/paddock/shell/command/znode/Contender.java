@@ -1,17 +1,16 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.clients.LockQueue;
 import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.OtherSession;
 import io.paddock.shell.session.Parents;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
-import java.util.regex.Pattern;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Watcher;
@@ -28,12 +27,8 @@ import org.apache.zookeeper.data.Stat;
  * thread-safe.
  */
 final class Contender {
-    private static final int NUMBER_LENGTH = 10;
     private static final long LOOK_MS = 1_000;
     private static final int ATTEMPTS_MAX = 10;
-
-    /** Other children, such as the queue of another lock, never leave. A number that has overflowed is negative. */
-    private static final Pattern SEQUENTIAL = Pattern.compile("(?s).+[-\\d]\\d{9}");
 
     private final OtherSession session;
     private final String queue;
@@ -111,8 +106,8 @@ final class Contender {
     private List<String> names() throws KeeperException, InterruptedException {
         try {
             return retrying(zooKeeper -> zooKeeper.getChildren(queue, false)).stream()
-                    .filter(SEQUENTIAL.asMatchPredicate())
-                    .sorted(Comparator.comparing(name -> name.substring(name.length() - NUMBER_LENGTH)))
+                    .filter(LockQueue::isSequential)
+                    .sorted(LockQueue::compareNumbers)
                     .toList();
         } catch (KeeperException.NoNodeException queueDeleted) {
             throw gone();

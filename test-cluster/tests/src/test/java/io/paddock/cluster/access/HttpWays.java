@@ -241,6 +241,18 @@ final class HttpWays {
     private static List<Way> clients() {
         return List.of(
                 route("GET /v1/locks/{path}", Who.READERS, server -> KAFKA),
+                route("GET /v1/znodes/{path}, waiting", Who.READERS, server -> KAFKA + "?wait=1")
+                        .showingSecret(),
+                new Way(
+                        "route PUT /v1/locks/{path}",
+                        Gate.HTTP_LOGIN,
+                        Who.OWNERS,
+                        (caller, server) -> lock("PUT", caller, server)),
+                new Way(
+                        "route DELETE /v1/locks/{path}",
+                        Gate.HTTP_LOGIN,
+                        Who.OWNERS,
+                        (caller, server) -> lock("DELETE", caller, server)),
                 route("GET /v1/limits", Who.TRUSTED_OPERATORS, server -> ""),
                 new Way(
                         "route PUT /v1/limits",
@@ -369,6 +381,22 @@ final class HttpWays {
                     "DELETE /v1/sessions/0x" + Long.toHexString(victim.session().sessionId()),
                     "");
         }
+    }
+
+    /** The lease of the super user holds the lock that a caller tries to release. */
+    private static Seen lock(String method, Caller caller, GuardedServer server) throws Exception {
+        String lease = send(Caller.SUPER_USER, server, "POST /v1/leases", "")
+                .text()
+                .replaceFirst("(?s).*\"lease\" : \"([^\"]*)\".*", "$1");
+        String target = " /v1/locks" + server.plant();
+        if (method.equals("DELETE")) {
+            target += send(Caller.SUPER_USER, server, "PUT" + target, "", "Paddock-Lease", lease)
+                    .text()
+                    .replaceFirst("(?s).*\"fence\" : \"(\\d+)\".*", "?fence=$1");
+        }
+        Seen seen = send(caller, server, method + target, "", "Paddock-Lease", lease);
+        send(Caller.SUPER_USER, server, "DELETE /v1/leases", "", "Paddock-Lease", lease);
+        return seen;
     }
 
     /** The lease is its own password, and brings none of its creator's permissions. */

@@ -158,6 +158,7 @@ final class RuledWays {
         return List.of(
                 route("GET /v1/znodes%s?children=previews", Need.DATA, ""),
                 route("GET /v1/znodes%s?encoding=none", Need.STAT, ""),
+                route("GET /v1/znodes%s?encoding=none&wait=1", Need.STAT, ""),
                 route("POST /v1/znodes%s", Need.CREATE, ""),
                 route("DELETE /v1/znodes%s?recursive=true", Need.DELETE, ""),
                 route("GET /v1/acls%s", Need.ACL, ""),

@@ -23,6 +23,7 @@ final class HttpRows {
 
     /** A new operation belongs here or in a row. */
     static final List<String> OTHER_OPERATIONS = List.of(
+            "acquireLock",
             "addTenant",
             "beginRotation",
             "changeTenant",
@@ -55,6 +56,7 @@ final class HttpRows {
             "readTenant",
             "readTop",
             "readZnode",
+            "releaseLock",
             "removeTenant",
             "renewLease",
             "runTransaction",
