@@ -68,6 +68,20 @@ public enum JsonLayout {
         return factory.createGenerator(context, text);
     }
 
+    /** Returns what begins a line with this indentation. */
+    String lineBreak(int level) {
+        return this == COMPACT ? "" : "\n" + "  ".repeat(level);
+    }
+
+    /** Returns what stands between a name and its value. */
+    String colon() {
+        return switch (this) {
+            case COMPACT -> ":";
+            case INDENTED -> ": ";
+            case ZOOKEEPER -> " : ";
+        };
+    }
+
     private PrettyPrinter newPrinter() {
         DefaultIndenter lines = new DefaultIndenter("  ", "\n");
         return switch (this) {

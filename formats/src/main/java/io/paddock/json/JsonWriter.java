@@ -1,10 +1,9 @@
 package io.paddock.json;
 
-import java.io.StringWriter;
+import java.io.Writer;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,6 +36,15 @@ public final class JsonWriter {
                 .build();
     }
 
+    /**
+     * An object whose names and values need no escapes, and which writes its own text. For the stats in a long listing, that
+     * is much faster than a map.
+     */
+    public interface FlatObject {
+        /** Appends each field with {@code before} in front of its name and {@code colon} behind it, separated by commas. */
+        void appendFields(StringBuilder text, String before, String colon);
+    }
+
     /** Returns the text of a value. */
     public String text(Object value, JsonLayout layout) {
         return text(value, layout, Integer.MAX_VALUE).orElseThrow();
@@ -44,45 +52,85 @@ public final class JsonWriter {
 
     /** Returns the text of a value, or nothing if it has more than {@code lengthMax} characters. It stops reading the value then. */
     public Optional<String> text(Object value, JsonLayout layout, int lengthMax) {
-        StringWriter text = new StringWriter();
+        Output text = new Output(layout, lengthMax);
         try (JsonGenerator out = layout.newGenerator(factory, text)) {
-            write(value, out, () -> text.getBuffer().length() <= lengthMax);
+            text.write(value, out, 0);
         }
-        return text.getBuffer().length() <= lengthMax ? Optional.of(text.toString()) : Optional.empty();
+        return text.hasRoom() ? Optional.of(text.written.toString()) : Optional.empty();
     }
 
-    @SuppressWarnings("IfChainToSwitch") // Java generates a class for such a switch, which delays a single command.
-    private static void write(Object value, JsonGenerator out, BooleanSupplier hasRoom) {
-        if (value instanceof Map<?, ?> fields) {
-            out.writeStartObject();
-            Iterator<? extends Map.Entry<?, ?>> left = fields.entrySet().iterator();
-            while (left.hasNext() && hasRoom.getAsBoolean()) {
-                Map.Entry<?, ?> field = left.next();
-                out.writeName(field.getKey().toString());
-                write(field.getValue(), out, hasRoom);
+    /** Collects one text. Unlike a StringWriter, it takes no lock. */
+    private static final class Output extends Writer {
+        private final StringBuilder written = new StringBuilder();
+        private final JsonLayout layout;
+        private final int lengthMax;
+
+        Output(JsonLayout layout, int lengthMax) {
+            this.layout = layout;
+            this.lengthMax = lengthMax;
+        }
+
+        boolean hasRoom() {
+            return written.length() <= lengthMax;
+        }
+
+        /** @param level the indentation of the line on which the value begins */
+        @SuppressWarnings("IfChainToSwitch") // Java generates a class for such a switch, which delays a single command.
+        void write(Object value, JsonGenerator out, int level) {
+            if (value instanceof String string) {
+                out.writeString(string);
+            } else if (value instanceof FlatObject object) {
+                writeFlat(object, out, level);
+            } else if (value instanceof Map<?, ?> fields) {
+                out.writeStartObject();
+                Iterator<? extends Map.Entry<?, ?>> left = fields.entrySet().iterator();
+                while (left.hasNext() && hasRoom()) {
+                    Map.Entry<?, ?> field = left.next();
+                    out.writeName(field.getKey().toString());
+                    write(field.getValue(), out, level + 1);
+                }
+                out.writeEndObject();
+            } else if (value instanceof Iterable<?> elements) {
+                writeArray(elements.iterator(), out, level);
+            } else if (value instanceof Stream<?> elements) {
+                writeArray(elements.iterator(), out, level);
+            } else if (value == null) {
+                out.writeNull();
+            } else if (value instanceof Boolean flag) {
+                out.writeBoolean(flag);
+            } else if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
+                out.writeNumber(number.toString());
+            } else {
+                out.writeString(value.toString());
             }
-            out.writeEndObject();
-        } else if (value instanceof Iterable<?> elements) {
-            writeArray(elements.iterator(), out, hasRoom);
-        } else if (value instanceof Stream<?> elements) {
-            writeArray(elements.iterator(), out, hasRoom);
-        } else if (value == null) {
-            out.writeNull();
-        } else if (value instanceof Boolean flag) {
-            out.writeBoolean(flag);
-        } else if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
-            out.writeNumber(number.toString());
-        } else {
-            out.writeString(value.toString());
         }
-    }
 
-    private static void writeArray(Iterator<?> elements, JsonGenerator out, BooleanSupplier hasRoom) {
-        out.writeStartArray();
-        while (elements.hasNext() && hasRoom.getAsBoolean()) {
-            write(elements.next(), out, hasRoom);
+        private void writeArray(Iterator<?> elements, JsonGenerator out, int level) {
+            out.writeStartArray();
+            while (elements.hasNext() && hasRoom()) {
+                write(elements.next(), out, layout == JsonLayout.INDENTED ? level + 1 : level);
+            }
+            out.writeEndArray();
         }
-        out.writeEndArray();
+
+        /** The generator writes only what precedes the value, and the value itself passes it by. */
+        private void writeFlat(FlatObject object, JsonGenerator out, int level) {
+            out.writeRawValue("{");
+            out.flush();
+            object.appendFields(written, layout.lineBreak(level + 1), layout.colon());
+            written.append(layout.lineBreak(level)).append('}');
+        }
+
+        @Override
+        public void write(char[] chars, int offset, int length) {
+            written.append(chars, offset, length);
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {}
     }
 
     @SuppressWarnings("serial") // never serialised

@@ -32,6 +32,17 @@ class JsonWriterTest {
     }
 
     @Test
+    void aFlatObjectLooksLikeAMapInEachLayout() {
+        JsonWriter.FlatObject flat = (text, before, colon) -> text.append(before + "\"n\"" + colon + 1);
+        Map<String, Integer> map = Map.of("n", 1);
+
+        for (JsonLayout layout : JsonLayout.values()) {
+            assertThat(writer.text(Map.of("a", List.of(flat, Map.of("b", flat), flat)), layout))
+                    .isEqualTo(writer.text(Map.of("a", List.of(map, Map.of("b", map), map)), layout));
+        }
+    }
+
+    @Test
     void theLimitOfTheLengthIsExactAndCountsEscapes() {
         assertThat(writer.text(List.of("\n"), JsonLayout.COMPACT, 6)).hasValue("[\"\\n\"]");
         assertThat(writer.text(List.of("\n"), JsonLayout.COMPACT, 5)).isEmpty();

@@ -1,5 +1,6 @@
 package io.paddock.server.http.api;
 
+import io.paddock.json.JsonWriter;
 import io.paddock.server.admin.monitor.JsonText;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.http.transport.HttpStream;
@@ -119,20 +120,8 @@ final class Json {
         return fields;
     }
 
-    static Map<String, Object> stat(ClientStat stat) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("czxid", hex(stat.czxid()));
-        fields.put("mzxid", hex(stat.mzxid()));
-        fields.put("pzxid", hex(stat.pzxid()));
-        fields.put("ctime", stat.ctimeMs());
-        fields.put("mtime", stat.mtimeMs());
-        fields.put("version", stat.version());
-        fields.put("cversion", stat.cversion());
-        fields.put("aversion", stat.aversion());
-        fields.put("ephemeralOwner", hex(stat.ephemeralOwner()));
-        fields.put("dataLength", stat.dataLength());
-        fields.put("numChildren", stat.numChildren());
-        return fields;
+    static JsonWriter.FlatObject stat(ClientStat stat) {
+        return new StatJson(stat);
     }
 
     /** Adds the properties that ZooKeeper's stat does not show. */
