@@ -32,7 +32,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           action: Start the server. If it does not start, it prints the reason and the remedy.
-          docs: docs/reference/log-messages.md#the-server-does-not-start-or-waits
+          docs: docs/operate/troubleshooting.md
 
       # A deleted pod is no target, so it has no "up" at all. While other ensembles exist, a removed one is reported for 6 hours.
       - alert: PaddockAbsent
@@ -70,7 +70,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has found servers with different data"
           action: The log names the servers that differ from the majority, and how to replace their data.
-          docs: docs/reference/log-messages.md#the-ensemble
+          docs: docs/operate/runbooks/fenced-server.md
 
       - alert: PaddockRequestsWait
         expr: outstanding_requests > 5000 and on (job, instance) paddock:up

@@ -68,7 +68,7 @@ public final class DeviceReader {
         try {
             return readCached(file);
         } catch (DamagedLogException unreadable) {
-            LOG.warn("{}, so it counts as corrupt", unreadable.getMessage());
+            LOG.warn("{}, so it counts as corrupt; check the disk", unreadable.getMessage());
             return new byte[Math.toIntExact(Files.size(file))];
         }
     }

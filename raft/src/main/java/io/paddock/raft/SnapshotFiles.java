@@ -103,7 +103,7 @@ public final class SnapshotFiles {
                     DurableFiles.deleteTree(path);
                 }
             } else {
-                LOG.warn("ignoring {}: it is not a snapshot", path);
+                LOG.warn("ignoring {}: it is not a snapshot; move it away", path);
             }
         }
         found.sort(Comparator.comparingLong(c -> c.position().index()));

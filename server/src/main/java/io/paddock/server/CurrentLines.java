@@ -72,6 +72,10 @@ record CurrentLines(ServerConfig config, Optional<String> text) {
     }
 
     private static void warn(MemberFile file, String cause) {
-        LOG.warn("this server keeps its previous server.N lines and ignores those in {}: {}", file.path(), cause);
+        LOG.warn(
+                "this server keeps its previous server.N lines and ignores those in {}: {}"
+                        + " (correct the file before the next start)",
+                file.path(),
+                cause);
     }
 }

@@ -132,7 +132,7 @@ public final class Main {
             cannotStart(failed);
         } catch (RuntimeException | Error failed) {
             if (!SystemErrors.isRefusal(failed)) {
-                log.error("unexpected failure while starting", failed);
+                log.error("unexpected failure while starting; report it with this log", failed);
             }
             cannotStart(failed);
         }
@@ -208,7 +208,10 @@ public final class Main {
                 log.info("stopped while starting");
             }
         } catch (RuntimeException | Error failed) {
-            log.error("this server did not stop cleanly; the next start recovers its data", failed);
+            log.error(
+                    "this server did not stop cleanly; the next start recovers its data"
+                            + "; if it happens again, report it with this log",
+                    failed);
             status = EXIT_FATAL;
         }
         processEnd.halt(status, failure, Optional.empty());

@@ -96,7 +96,10 @@ public final class RestartLoop {
                     throw failed;
                 }
                 if (isFirst) {
-                    LOG.warn("{}; waiting up to {} s for the port", failed.getMessage(), limit.toSeconds());
+                    LOG.warn(
+                            "{}; waiting up to {} s for the port. If a supervisor restarts ZooKeeper, disable its service",
+                            failed.getMessage(),
+                            limit.toSeconds());
                 }
                 prepareRestart();
             }

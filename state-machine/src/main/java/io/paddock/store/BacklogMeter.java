@@ -33,7 +33,7 @@ final class BacklogMeter {
                         .log(
                                 System.Logger.Level.WARNING,
                                 "cannot measure the backlog of the store, so a bulk load may delay other clients: "
-                                        + failed);
+                                        + failed + "; report it with this log");
             }
             return RocksBacklog.NONE;
         }

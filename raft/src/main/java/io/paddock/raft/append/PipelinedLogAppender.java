@@ -302,7 +302,10 @@ public final class PipelinedLogAppender extends LogAppenderBase
             return false;
         } catch (RuntimeException fault) {
             // The same exception will end the appender's thread, and Ratis then replaces the appender.
-            LOG.error("unexpected error sending to {}", getFollower().getName(), fault);
+            LOG.error(
+                    "unexpected error sending to {}; report it with this log",
+                    getFollower().getName(),
+                    fault);
             return false;
         } finally {
             turn.unlock();

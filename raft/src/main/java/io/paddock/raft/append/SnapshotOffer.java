@@ -38,7 +38,10 @@ record SnapshotOffer(LogAppender appender, PeerLink link) {
             case NOT_LEADER -> appender.onFollowerTerm(reply.getTerm());
             case IN_PROGRESS -> LOG.debug("{} is fetching a snapshot", follower.getName());
             case CONF_MISMATCH, SNAPSHOT_EXPIRED, UNRECOGNIZED ->
-                LOG.error("unexpected answer from {} to a snapshot offer: {}", follower.getName(), reply.getResult());
+                LOG.error(
+                        "unexpected answer from {} to a snapshot offer: {}; report it with this log",
+                        follower.getName(),
+                        reply.getResult());
         }
         return OptionalLong.empty();
     }

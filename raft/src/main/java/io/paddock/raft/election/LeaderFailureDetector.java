@@ -234,7 +234,8 @@ public final class LeaderFailureDetector implements LeaderWatch, AutoCloseable {
         } else if (hasSupport(view.get()) && progress.verdict().failure().isPresent() && stand(view.get())) {
             progress.replacing(verdict);
             LOG.warn(
-                    "server {}, the leader of term {}, {}, and a quorum agrees. This server stands for election",
+                    "server {}, the leader of term {}, {}, and a quorum agrees. This server stands for election"
+                            + ". Run the shell's 'health', and check the disk and both ports of the former leader",
                     verdict.leader().getAsInt(),
                     verdict.term(),
                     verdict.failure().get().text());

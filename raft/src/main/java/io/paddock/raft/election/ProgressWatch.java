@@ -199,7 +199,12 @@ public final class ProgressWatch {
                     flushed,
                     consequence);
         } else {
-            LOG.warn("the other servers go on, but {}. Meanwhile it {}", cause.text(), consequence);
+            LOG.warn(
+                    "the other servers go on, but {}. Meanwhile it {}"
+                            + ". Check both ports between this server and the leader. If it does not apply or forward"
+                            + " writes, take a thread dump with jstack, and restart it",
+                    cause.text(),
+                    consequence);
         }
     }
 

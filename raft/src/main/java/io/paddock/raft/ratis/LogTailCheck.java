@@ -158,7 +158,8 @@ final class LogTailCheck {
         if (endsCorrupt(segment, reader)) {
             new CutTail(directory).record(new MetadataFiles(directory).term());
             LOG.warn(
-                    "{} is corrupt after entry {}: no interrupted write explains its end",
+                    "{} is corrupt after entry {}: no interrupted write explains its end"
+                            + "; check the disk, and see docs/operate/runbooks/corrupt-files.md",
                     segment.file(),
                     reader.lastIndex());
         }

@@ -54,7 +54,8 @@ public final class PurgedFiles {
         } catch (IOException | UncheckedIOException e) {
             held.close();
             LOG.warn(
-                    "cannot hold the files of the log open during its purge, so writes may pause briefly: {}",
+                    "cannot hold the files of the log open during its purge, so writes may pause briefly: {}"
+                            + "; if too many files are open, raise ulimit -n",
                     e.toString());
             return new PurgedFiles(List.of());
         }

@@ -183,7 +183,7 @@ public final class SnapshotInstallation {
         try {
             snapshots.discard(target);
         } catch (IOException e) {
-            LOG.warn("could not remove {}", target, e);
+            LOG.warn("could not remove {}; check its permissions", target, e);
         }
     }
 

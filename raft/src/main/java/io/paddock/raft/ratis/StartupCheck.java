@@ -82,7 +82,8 @@ public final class StartupCheck {
                     + ", the newest snapshot is at " + newest() + " and the state at " + state.applied());
         }
         LOG.warn(
-                "the snapshot before entry {} is missing; creating one from the state at {}",
+                "the snapshot before entry {} is missing; creating one from the state at {}"
+                        + "; delete no files in the directory checkpoints",
                 log.first(),
                 state.applied());
         var target = snapshots.unfinished();

@@ -38,7 +38,7 @@ public record StoredLog(Path directory) {
         Path file = directory.resolve("flushed");
         Optional<String> damage = DurableFiles.exists(file) ? new DeviceReader().damageIn(file) : Optional.empty();
         if (damage.isPresent()) {
-            LOG.warn("{}, so it counts as corrupt", damage.get());
+            LOG.warn("{}, so it counts as corrupt; check the disk", damage.get());
             Files.delete(file);
             DurableFiles.forceDirectory(directory);
         }

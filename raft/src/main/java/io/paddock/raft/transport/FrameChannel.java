@@ -221,7 +221,10 @@ final class FrameChannel implements Closeable {
 
     private void requireSound(boolean isSound) throws IOException {
         if (!isSound) {
-            LOG.warn("{} has sent a corrupt message: closing the connection", this);
+            LOG.warn(
+                    "{} has sent a corrupt message: closing the connection"
+                            + ". If this repeats, check the network and the memory of both machines",
+                    this);
             throw new IOException("a frame is corrupt");
         }
     }

@@ -352,7 +352,7 @@ public final class PeerLink implements Closeable {
             } catch (IOException broken) {
                 end(broken);
             } catch (RuntimeException fault) {
-                LOG.error("unexpected failure while handling an answer from {}", name, fault);
+                LOG.error("unexpected failure while handling an answer from {}; report it with this log", name, fault);
                 end(new IOException("internal error", fault));
             }
         }

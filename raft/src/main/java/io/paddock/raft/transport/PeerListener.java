@@ -118,7 +118,9 @@ final class PeerListener implements Closeable {
                 // Also when there are too many threads: the next connection may have better luck, and nobody else
                 // accepts it.
                 if (!isClosed) {
-                    LOG.warn("cannot accept a connection from another server: {}", failed.getMessage());
+                    LOG.warn(
+                            "cannot accept a connection from another server: {}; if too many files are open, raise ulimit -n",
+                            failed.getMessage());
                 }
             }
         }

@@ -828,7 +828,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             refusals.connectionFailed(cause, isSecure);
             return;
         }
-        LOG.error("unexpected failure while handling a request from {}; closing its connection", ctx.channel(), cause);
+        LOG.error(
+                "unexpected failure while handling a request from {}; closing its connection"
+                        + ". Report it with this log",
+                ctx.channel(),
+                cause);
         close("internal error");
     }
 }

@@ -3,8 +3,8 @@ package io.paddock.server.client;
 import java.util.Locale;
 
 /**
- * The reasons for refusing or disconnecting a client, each with a remedy for the operator. {@code docs/reference/log-messages.md}
- * lists these texts. Servers exchange the names of the limits, which {@code HealthCheckTest} pins.
+ * The reasons for refusing or disconnecting a client, each with a remedy for the operator. Servers exchange the
+ * names of the limits, which {@code HealthCheckTest} pins.
  */
 public enum Refusal {
     CONNECTIONS_OF_ADDRESS(

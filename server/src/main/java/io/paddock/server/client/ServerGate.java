@@ -125,18 +125,21 @@ public final class ServerGate implements ClientGate {
                 statistics::counted,
                 Map.of(
                         Counter.WATCHES_REJECTED,
-                        () -> "refused %d new watches, because clients hold " + heldByClients(),
+                        () -> "refused %d new watches, because clients hold " + heldByClients()
+                                + ". 'wchc' lists the watches by session",
                         Counter.EPHEMERALS_REJECTED,
-                        () -> "refused %d new ephemerals, because clients hold " + heldByClients(),
+                        () -> "refused %d new ephemerals, because clients hold " + heldByClients()
+                                + ". 'dump' lists the ephemerals by session",
                         Counter.CONTAINERS_REJECTED,
-                        () -> "refused %d new containers, TTL znodes or quotas, because clients hold "
-                                + heldByClients(),
+                        () -> "refused %d new containers, TTL znodes or quotas, because clients hold " + heldByClients()
+                                + ", or delete some of these znodes",
                         Counter.KEEPER_READS_REJECTED,
                         () -> "refused %d listings or multiReads, because each exceeds " + QueryAllowance.LIMITS
                                 + ", or the " + (budget.bytesMax() >> 20)
                                 + " MB of paddock.clientBytesMax. Read less at once, or raise PADDOCK_HEAP",
                         Counter.LONG_REQUESTS_DELAYED,
-                        () -> "delayed %d long requests, because clients hold " + heldByClients()),
+                        () -> "delayed %d long requests, because clients hold " + heldByClients()
+                                + ", or let clients send fewer requests of more than 32 KB at once"),
                 LOG::warn);
     }
 
@@ -315,7 +318,7 @@ public final class ServerGate implements ClientGate {
         } catch (ClientGoneException gone) {
             LOG.debug("stopped answering {}: {}", word, gone.getMessage());
         } catch (IOException | RuntimeException | Error fault) {
-            LOG.error("unexpected failure while answering {}", word, fault);
+            LOG.error("unexpected failure while answering {}; report it with this log", word, fault);
         }
     }
 

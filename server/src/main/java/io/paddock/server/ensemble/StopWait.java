@@ -75,7 +75,8 @@ final class StopWait {
             long waitedNanos = System.nanoTime() - beginNanos;
             if (System.nanoTime() - countsFromNanos >= TimeUnit.SECONDS.toNanos(waitSeconds)) {
                 LOG.warn(
-                        "this server stops although the ensemble may lose its quorum, because it has waited for {} s: {}",
+                        "this server stops although the ensemble may lose its quorum, because it has waited for {} s: {}"
+                                + ". Unless you are stopping the whole ensemble, start the missing servers",
                         waitSeconds,
                         obstacle.get());
                 break;

@@ -51,7 +51,10 @@ public final class TakeoverProgress {
             return;
         }
         if (now == Phase.STUCK) {
-            LOG.warn("cannot follow ZooKeeper's files until they change: {}", text);
+            LOG.warn(
+                    "cannot follow ZooKeeper's files until they change: {}"
+                            + " (see docs/operate/migrate.md#a-copy-is-rejected)",
+                    text);
         } else if (isNew || now == Phase.AGREEING) {
             LOG.info("taking over from ZooKeeper: {}", text);
         }

@@ -14,12 +14,14 @@ public enum LaunchNote {
     NEEDLESS("needless", "Paddock does not use these variables and files: {}"),
     UNUSED("unused", "ignoring options in Kafka's variables; move those that this server needs to SERVER_JVMFLAGS: {}"),
     INEFFECTIVE(
-            "ineffective", "these have no effect with this launcher (docs/operate/zookeeper-scripts.md#variables): {}"),
+            "ineffective",
+            "these have no effect with this launcher (docs/operate/zookeeper-scripts.md#variables): {}"
+                    + ". Replace them, or list the variables in PADDOCK_IGNORED_VARIABLES"),
     CONFIGURED_JAVA_HOME("configuredJavaHome", LaunchNote.OWN_JAVA),
     IGNORED(
             "ignored",
             "ignoring options that would prevent the start with Java "
-                    + Runtime.version().feature() + ": {}");
+                    + Runtime.version().feature() + ": {}. Remove or correct them");
 
     private static final String OWN_JAVA =
             "ignoring JAVA_HOME, because Paddock has its own Java. To use the CAs and TLS"

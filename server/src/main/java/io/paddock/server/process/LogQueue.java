@@ -172,7 +172,11 @@ public final class LogQueue {
 
     private void reportGap() {
         long count = unreported.getAndSet(0);
-        log.warn("dropped {} log messages, because the log's disk or pipe did not take them in time", count);
+        log.warn(
+                "dropped {} log messages, because the log's disk or pipe did not take them in time"
+                        + "; check that disk or the program that reads the output, or log less with"
+                        + " PADDOCK_LOG_LEVEL",
+                count);
     }
 
     private static long bytesOf(String text) {

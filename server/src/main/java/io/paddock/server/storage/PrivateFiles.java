@@ -47,7 +47,11 @@ public final class PrivateFiles {
         try {
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString(FOLDER));
         } catch (IOException refused) {
-            LOG.warn("other users may be able to read the data in {}: {}", folder, refused.getMessage());
+            LOG.warn(
+                    "other users may be able to read the data in {}: {}"
+                            + "; give the directory to the user that runs the server, or protect the directory above it",
+                    folder,
+                    refused.getMessage());
         }
     }
 

@@ -76,8 +76,8 @@ class RealStartTest {
 
         assertThat(started.status()).as(started.text()).isZero();
         assertThat(started.text())
-                .containsPattern("Warning: these have no effect with this launcher .*: LOG_DIR\n")
-                .contains("Warning: ignoring options that", ": -d64 -XX:+UseConcMarkSweepGC -XX:MaxHeapSze=2g\n");
+                .containsPattern("Warning: these have no effect with this launcher .*: LOG_DIR\\. Replace them")
+                .contains("Warning: ignoring options that", ": -d64 -XX:+UseConcMarkSweepGC -XX:MaxHeapSze=2g. Remove");
         assertThat(mainClasses()).containsExactly(LAUNCHER, SERVER);
     }
 

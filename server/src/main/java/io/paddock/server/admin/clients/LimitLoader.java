@@ -67,7 +67,11 @@ public final class LimitLoader {
         try {
             enforce(StoredLimits.read(state), System.currentTimeMillis());
         } catch (StoreException failed) {
-            LOG.warn("cannot read the client limits, so the previous ones stay in force: {}", failed.getMessage());
+            LOG.warn(
+                    "cannot read the client limits, so the previous ones stay in force: {}"
+                            + "; look for errors of the store in this log, and then set any limit again or restart the"
+                            + " server",
+                    failed.getMessage());
         }
     }
 

@@ -107,7 +107,10 @@ public final class DiskGuard implements AutoCloseable {
                 retention.skipDowntime(measure());
             }
         } catch (IOException | RuntimeException failed) {
-            LOG.warn("cannot {} disk space, and will try again: {}", "free", SystemErrors.explain(failed));
+            LOG.warn(
+                    "cannot {} disk space, and will try again: {} (if this recurs, check the disk)",
+                    "free",
+                    SystemErrors.explain(failed));
         }
     }
 
@@ -151,7 +154,10 @@ public final class DiskGuard implements AutoCloseable {
                     hasFailed = false;
                 } catch (IOException | RuntimeException failed) {
                     if (!hasFailed && stop.getCount() > 0) {
-                        LOG.warn("cannot {} disk space, and will try again: {}", verb, SystemErrors.explain(failed));
+                        LOG.warn(
+                                "cannot {} disk space, and will try again: {} (if this recurs, check the disk)",
+                                verb,
+                                SystemErrors.explain(failed));
                     }
                     hasFailed = true;
                     pauseMs = RETRY_MS;
@@ -181,7 +187,8 @@ public final class DiskGuard implements AutoCloseable {
         long spare = space.spareBytes(limit.spareBytes());
         if (spare < 0 && limit.spareBytes() >= 0) {
             LOG.warn(
-                    "a disk of this server is nearly full: it needs {} MiB more; dataDir has {} MiB free, and dataLogDir {} MiB",
+                    "a disk of this server is nearly full: it needs {} MiB more; dataDir has {} MiB free, and dataLogDir {} MiB"
+                            + ". Free some space, or enlarge the disk",
                     (-space.spareBytes(spare) >> 20) + 1,
                     space.data().freeBytes() >> 20,
                     space.log().freeBytes() >> 20);
@@ -192,7 +199,9 @@ public final class DiskGuard implements AutoCloseable {
         Optional<String> reason = reason(voters.blocking(Quorum.ofMembers(raft.members()), spare, logBytes));
         if (reason.isPresent() != limit.reason().isPresent()) {
             reason.ifPresentOrElse(
-                    text -> LOG.warn("rejecting writes that add data, because {}", text),
+                    text -> LOG.warn(
+                            "rejecting writes that add data, because {}. Delete znodes, free some space, or enlarge the disks",
+                            text),
                     () -> LOG.info("accepting all writes again, because a quorum has disk space"));
         }
         limit.update(reason, spare);

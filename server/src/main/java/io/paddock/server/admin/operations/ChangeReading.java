@@ -58,7 +58,7 @@ public final class ChangeReading {
                     .orElse(LOST);
             return new Answer(ErrorCode.OK, Bytes.of(text.getBytes(StandardCharsets.UTF_8)));
         } catch (IOException failed) {
-            LOG.warn("cannot read recorded changes for a client: {}", failed.toString());
+            LOG.warn("cannot read recorded changes for a client: {}; check the disk", failed.toString());
             return new Answer(ErrorCode.SYSTEM_ERROR, Bytes.NULL);
         }
     }

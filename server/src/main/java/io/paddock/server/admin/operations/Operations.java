@@ -162,7 +162,7 @@ public final class Operations implements OperatorActions {
         } catch (StoreException e) {
             // As when the server has just replaced its store by that of the leader.
             LOG.warn(
-                    "an operator cannot read {} {}: {}",
+                    "an operator cannot read {} {}: {}; try again",
                     wanted.request().word(),
                     AuditLine.excerpt(wanted.shownArgument()),
                     e.getMessage());

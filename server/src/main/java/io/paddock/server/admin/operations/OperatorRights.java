@@ -122,7 +122,10 @@ public final class OperatorRights {
             Optional<Grant> ofAll = isRefusedAgain(List.of()) ? Optional.empty() : scanFor(List.of());
             return ofAll.isPresent() || isRefusedAgain(identities) ? ofAll : scanFor(identities);
         } catch (StoreException failed) {
-            LOG.warn("cannot check the permissions of an operator, so its request is refused: {}", failed.getMessage());
+            LOG.warn(
+                    "cannot check the permissions of an operator, so its request is refused: {}"
+                            + "; try again, or authenticate as the super user or a listed operator",
+                    failed.getMessage());
             return Optional.empty();
         }
     }

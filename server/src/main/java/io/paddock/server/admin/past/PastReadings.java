@@ -288,7 +288,7 @@ public final class PastReadings implements AutoCloseable {
     }
 
     private static void warn(Exception failure) {
-        LOG.warn("cannot read the past for an operator: {}", SystemErrors.explain(failure));
+        LOG.warn("cannot read the past for an operator: {} (ask another server)", SystemErrors.explain(failure));
     }
 
     /** Ends all queries, and waits until the scratch store is closed. */

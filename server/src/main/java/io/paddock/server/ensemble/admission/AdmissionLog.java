@@ -54,14 +54,20 @@ final class AdmissionLog {
                 && after.record().condition() != Condition.NEW
                 && !loss.equals(AdmissionRule.lossOf(after.record()))) {
             loss = AdmissionRule.lossOf(after.record());
-            LOG.warn("server {} has lost its data: {}", facts.self(), loss);
+            LOG.warn(
+                    "server {} has lost its data: {}"
+                            + ". Check that its disks are mounted and that dataDir is right; see"
+                            + " docs/operate/runbooks/lost-disk.md",
+                    facts.self(),
+                    loss);
         }
         recordChanged(facts.self(), before.record(), after.record());
         if (before.bootstrapAtMs() != 0
                 && after.record().condition() == Condition.SOUND
                 && replies.size() + 1 < facts.settings().listed().size()) {
             LOG.warn(
-                    "starting as a new server, although not all other servers answered; these servers have never seen it: {}",
+                    "starting as a new server, although not all other servers answered; these servers have never seen it: {}"
+                            + "; start the servers that are down",
                     replies.keySet());
         }
         if (step.notice().equals(AdmissionRule.ORDER_WAITS)) {
@@ -70,7 +76,8 @@ final class AdmissionLog {
         if (facts.order().isPresent()
                 && before.record().clusterId() == after.record().clusterId()
                 && after.record().condition() != Condition.ABANDONED) {
-            LOG.warn("ignoring the recovery order: the ensemble serves, or has changed since the order was given");
+            LOG.warn("ignoring the recovery order: the ensemble serves, or has changed since the order was given"
+                    + "; run 'paddock recover' again");
         }
         if (facts.nowMs() - phaseSinceMs >= QUIET_MS && !step.notice().equals(notice)) {
             notice = step.notice();
@@ -137,12 +144,14 @@ final class AdmissionLog {
         if (!after.rollback().equals(before.rollback()) && after.rollback().isPresent()) {
             LOG.warn(
                     "the ensemble was rolled back: it continues from the newest log of its voters, which ends at entry"
-                            + " {}; later writes may be lost",
+                            + " {}; later writes may be lost. Restart the clients that have seen them",
                     after.rollback().get().from().index());
         }
         if (!after.branch().equals(before.branch()) && after.branch().isPresent()) {
             LOG.warn(
-                    "the ensemble continues from the copy of this server, with servers {} and the new cluster ID {}",
+                    "the ensemble continues from the copy of this server, with servers {} and the new cluster ID {}"
+                            + ". After 'paddock recover' or a setting that forces a start, remove that setting, and"
+                            + " empty the other servers before you add them again",
                     RaftMember.roster(after.membership().servers()),
                     ClusterId.text(after.clusterId()));
         }
@@ -164,10 +173,14 @@ final class AdmissionLog {
         if (phase == Phase.WAITING) {
             LOG.warn(
                     "this server waits until the other servers elect a leader without it: {}. If a majority has lost"
-                            + " its data, run 'paddock recover' (docs/operate/troubleshooting.md)",
+                            + " its data, run 'paddock recover' (docs/operate/troubleshooting.md)"
+                            + ". Otherwise start the missing servers",
                     notice);
         } else if (phase == Phase.ASKING) {
-            LOG.warn("this server does not begin a new ensemble yet, because {}", notice);
+            LOG.warn(
+                    "this server does not begin a new ensemble yet, because {}"
+                            + "; start the listed servers, or correct their server.N lines",
+                    notice);
         }
     }
 
@@ -184,7 +197,8 @@ final class AdmissionLog {
     private static void foundForeign(int peer, ServerReport report, long own) {
         LOG.warn(
                 "server {} has the data of another ensemble: its history is {}, and that of this server is {}."
-                        + " They cannot join each other; correct its server.N line, or run 'paddock recover'",
+                        + " They cannot join each other; correct its server.N line, or run 'paddock recover'"
+                        + " (see docs/operate/runbooks/split-ensemble.md)",
                 peer,
                 ClusterId.text(report.clusterId()),
                 ClusterId.text(own));

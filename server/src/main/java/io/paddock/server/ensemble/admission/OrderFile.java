@@ -59,7 +59,10 @@ public record OrderFile(Path dataDirectory) {
                     fields.servers(),
                     fields.position("accepted")));
         } catch (IOException | IllegalArgumentException unreadable) {
-            LOG.warn("ignoring the unreadable recovery order {}: {}", path(), unreadable.toString());
+            LOG.warn(
+                    "ignoring the unreadable recovery order {}: {}; run 'paddock recover' again as the server's user",
+                    path(),
+                    unreadable.toString());
             return Optional.empty();
         }
     }

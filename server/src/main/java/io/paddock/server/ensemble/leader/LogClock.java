@@ -81,7 +81,8 @@ final class LogClock {
                 return slowMs;
             }
             LOG.warn(
-                    "the time in the log goes back by {} s to that of the clock; znodes keep the times that they have",
+                    "the time in the log goes back by {} s to that of the clock; znodes keep the times that they have"
+                            + ". Check the clocks of all servers",
                     TimeUnit.MILLISECONDS.toSeconds(slowMs - clock));
         }
         long leapMs = clock - baseMs - elapsedMs;

@@ -167,7 +167,10 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
 
     private void refuse(ChannelHandlerContext context, String reason) {
         if (isNew(hostOf(context) + " " + reason)) {
-            LOG.warn("refused the server at {}: {}", hostOf(context), reason);
+            LOG.warn(
+                    "refused the server at {}: {}; check paddock.clusterName, myid and the release of that server",
+                    hostOf(context),
+                    reason);
         }
         Connections.sendLast(context.channel(), new PeerMessage.Refusal(reason));
     }
@@ -243,7 +246,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
                     SNAPSHOT_LISTING,
                     SNAPSHOT_CHUNK,
                     SNAPSHOT_FILE_END -> {
-                LOG.warn("server {} sent an unexpected {} message", server, message.kind());
+                LOG.warn("server {} sent an unexpected {} message; report it with this log", server, message.kind());
                 Connections.close(context.channel());
             }
         }

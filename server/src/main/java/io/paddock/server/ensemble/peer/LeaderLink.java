@@ -115,7 +115,10 @@ final class LeaderLink {
         }
         if (!channel.isWritable()) {
             // The leader has not read for a long time. A new connection starts with all unapplied batches.
-            LOG.warn("the send queue for server {} is full: closing the connection", leader);
+            LOG.warn(
+                    "the send queue for server {} is full: closing the connection"
+                            + ". Check the load of that server, and the network",
+                    leader);
             Connections.close(channel);
             return false;
         }
@@ -200,7 +203,7 @@ final class LeaderLink {
             } else if (message instanceof PeerMessage.Lease lease) {
                 handler.onLease(lease.grant());
             } else {
-                LOG.warn("server {} sent an unexpected {} message", leader, message.kind());
+                LOG.warn("server {} sent an unexpected {} message; report it with this log", leader, message.kind());
                 Connections.close(channel);
             }
         }

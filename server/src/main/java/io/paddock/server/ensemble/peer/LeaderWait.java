@@ -29,6 +29,8 @@ final class LeaderWait {
     private static final long AGAIN_MS = 10_000;
     private static final long ANSWER_MS = 4_000;
     private static final String ELECTION = "a leader election; all other servers answer";
+    private static final String REMEDY =
+            ". Start the missing servers. If they run, check their server.N lines, the firewall and the name service";
 
     private final EventLoop loop;
     private final Supplier<Map<Integer, PeerAddress>> others;
@@ -116,7 +118,10 @@ final class LeaderWait {
         isElectionSlow = missing.isEmpty();
         if (!isUsual && !text.equals(lastText)) {
             lastText = text;
-            LOG.warn("this server has no leader and does not serve clients: it waits for {}", text);
+            LOG.warn(
+                    "this server has no leader and does not serve clients: it waits for {}{}",
+                    text,
+                    missing.isEmpty() ? "" : REMEDY);
             onWaiting.run();
         }
         askAfter(AGAIN_MS);

@@ -176,7 +176,8 @@ final class PeerFraming extends ByteToMessageCodec<PeerMessage> {
     private static void requireSound(ChannelHandlerContext context, boolean isSound) {
         if (!isSound) {
             LOG.warn(
-                    "{} has sent a corrupt message: closing the connection",
+                    "{} has sent a corrupt message: closing the connection"
+                            + ". If this repeats, check the network and the memory of both machines",
                     context.channel().remoteAddress());
             throw new CorruptedFrameException("a frame is corrupt");
         }

@@ -30,7 +30,11 @@ final class TlsRefusals {
         long nowNanos = System.nanoTime();
         if (nowNanos - loggedNanos >= PAUSE_NANOS) {
             loggedNanos = nowNanos;
-            LOG.warn("the TLS handshake of the server at {} failed: {}", address, Printable.of(reason));
+            LOG.warn(
+                    "the TLS handshake of the server at {} failed: {}"
+                            + "; check the certificates, and see docs/operate/tls-between-servers.md",
+                    address,
+                    Printable.of(reason));
         }
     }
 }

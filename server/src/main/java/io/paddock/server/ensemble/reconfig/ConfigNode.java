@@ -105,7 +105,10 @@ public final class ConfigNode {
             RaftMembers.raft(ensemble.members());
             return ensemble;
         } catch (IllegalArgumentException wrong) {
-            LOG.warn("{} does not contain a valid configuration", ZnodePath.CONFIG, wrong);
+            LOG.warn(
+                    "{} does not contain a valid configuration; the leader restores it. Restrict its ACL",
+                    ZnodePath.CONFIG,
+                    wrong);
             return new EnsembleText(List.of(), 0);
         }
     }

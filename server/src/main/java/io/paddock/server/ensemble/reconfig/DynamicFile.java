@@ -126,9 +126,17 @@ public final class DynamicFile {
         }
         hasWarned = true;
         if (file.isDynamic()) {
-            LOG.warn("could not write the members to the dynamic file {}: {}", file.path(), failure.toString());
+            LOG.warn(
+                    "could not write the members to the dynamic file {}: {}; make it writable if scripts read it",
+                    file.path(),
+                    failure.toString());
         } else {
-            LOG.warn("could not update the server.N lines in {}: {}", file.path(), SystemErrors.explain(failure));
+            LOG.warn(
+                    "could not update the server.N lines in {}: {}"
+                            + " (update the lines yourself, so that this server finds the ensemble if it loses its"
+                            + " data)",
+                    file.path(),
+                    SystemErrors.explain(failure));
         }
     }
 

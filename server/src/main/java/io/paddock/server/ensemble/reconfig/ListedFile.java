@@ -120,7 +120,11 @@ public final class ListedFile {
     private void warn(String cause) {
         if (!lastWarning.equals(cause)) {
             lastWarning = String.valueOf(cause);
-            LOG.warn("this server keeps its previous server.N lines and ignores those in {}: {}", file.path(), cause);
+            LOG.warn(
+                    "this server keeps its previous server.N lines and ignores those in {}: {}"
+                            + " (correct the file before the next start)",
+                    file.path(),
+                    cause);
         }
     }
 }

@@ -315,7 +315,7 @@ public final class ReconfigCoordinator {
                 .mapToInt(PeerState::id)
                 .findFirst();
         if (heir.isEmpty()) {
-            LOG.warn("cannot transfer the leadership: none of servers {} answers", heirs);
+            LOG.warn("cannot transfer the leadership: none of servers {} answers; start them", heirs);
             return;
         }
         boolean isDone = await(raft.transferLeadership(heir.getAsInt()), false);

@@ -183,7 +183,7 @@ record DamagedFiles(DataDirectory data, Space space) {
             DataDirectory.delete(data.replacedStore());
         }
         if (space.freeBytes(data.root()) < bytes) {
-            LOG.warn("deleting the past, because a disk is nearly full");
+            LOG.warn("deleting the past, because a disk is nearly full; free some space");
             PastFiles.delete(data);
         }
         return space.freeBytes(data.root()) >= bytes || (deleteIfSuperseded() && space.freeBytes(data.root()) >= bytes);

@@ -78,7 +78,8 @@ public final class HotCopy {
         }
         LOG.warn(
                 "the data directory is a copy that was made while the server ran: it continues after entry {}, and lacks"
-                        + " at least {} later ones",
+                        + " at least {} later ones"
+                        + ". Restart the clients that have seen later writes, and delete any files unused-log_*",
                 copied.get().last(),
                 copied.get().lastKnown() - copied.get().last());
         if (copied.get().lastKnown() > copied.get().last()) {
@@ -108,7 +109,8 @@ public final class HotCopy {
                 && AdmissionSettings.isStandalone(record.membership().servers())) {
             file.write(record.after(new Rollback(end, System.currentTimeMillis())));
             LOG.warn(
-                    "the ensemble was rolled back: the copy ends at entry {}, and lacks writes that were acknowledged",
+                    "the ensemble was rolled back: the copy ends at entry {}, and lacks writes that were acknowledged"
+                            + ". Restart the clients that have seen them",
                     end.index());
         }
     }

@@ -49,7 +49,11 @@ final class LogRepair {
         try {
             Optional<String> found = scan.run(stepDone);
             if (found.isPresent() && damage.isEmpty()) {
-                LOG.error("the store of this server is damaged: {}", found.get());
+                LOG.error(
+                        "the store of this server is damaged: {}"
+                                + "; check the disk and the memory of this machine, and see"
+                                + " docs/operate/runbooks/corrupt-files.md",
+                        found.get());
             }
             damage = found;
             requests.reportDamage(found);
@@ -60,7 +64,7 @@ final class LogRepair {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         } catch (IOException failed) {
-            LOG.warn("could not check the store for damage: {}", failed.getMessage());
+            LOG.warn("could not check the store for damage: {}; correct that cause", failed.getMessage());
             return false;
         }
         return true;

@@ -299,7 +299,8 @@ public final class StoreCondition implements OwnData {
         damage = Optional.empty();
         logCorruption = Optional.empty();
         LOG.warn(
-                "this server fetches the state from the other servers, and keeps its previous files in {}",
+                "this server fetches the state from the other servers, and keeps its previous files in {}"
+                        + "; delete them when the ensemble serves all your data",
                 files.folder());
     }
 
@@ -359,7 +360,7 @@ public final class StoreCondition implements OwnData {
                 return;
             }
             if (outcome == ReplacementFetch.Outcome.NEEDS_ROOM_OF_STORE) {
-                LOG.warn("deleting the corrupt store, because its replacement needs the space");
+                LOG.warn("deleting the corrupt store, because its replacement needs the space; enlarge the disk");
                 close();
                 files.deleteStore(snapshots);
                 isUsable = false;
@@ -415,7 +416,10 @@ public final class StoreCondition implements OwnData {
                             + ". To lose fewer writes, follow docs/operate/runbooks/standalone-log.md instead",
                     damaged);
         }
-        LOG.error("the store of this server is damaged: {}", damaged.getMessage());
+        LOG.error(
+                "the store of this server is damaged: {}" + "; check the disk and the memory of this machine, and see"
+                        + " docs/operate/runbooks/corrupt-files.md",
+                damaged.getMessage());
         logCorruption = Optional.of(String.valueOf(damaged.getMessage()));
     }
 
@@ -427,7 +431,11 @@ public final class StoreCondition implements OwnData {
     /** Notes damage on disk, and logs it once. */
     synchronized void found(String what) throws IOException {
         if (damage.isEmpty()) {
-            LOG.error("the store of this server is damaged: {}", what);
+            LOG.error(
+                    "the store of this server is damaged: {}"
+                            + "; check the disk and the memory of this machine, and see"
+                            + " docs/operate/runbooks/corrupt-files.md",
+                    what);
             if (!files.storeNote().exists()) {
                 files.storeNote().write(what);
             }

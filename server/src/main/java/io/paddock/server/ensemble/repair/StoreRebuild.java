@@ -71,7 +71,9 @@ record StoreRebuild(DamagedFiles files, StoredLog log, SnapshotFiles snapshots) 
         files.complete();
         DurableFiles.deleteTree(files.replacement());
         LOG.warn(
-                "this server rebuilds its store from {}, and has moved the previous one to {}", source, files.folder());
+                "this server rebuilds its store from {}, and has moved the previous one to {}; check the disk",
+                source,
+                files.folder());
         files.deleteIfSpaceIsShort();
     }
 }

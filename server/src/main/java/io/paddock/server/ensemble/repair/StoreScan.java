@@ -127,7 +127,7 @@ final class StoreScan {
             // Without entries, only the name of the checkpoint shows that the log is complete.
             if (corrupt.isPresent() && damage.isEmpty() && stop.getCount() > 0 && log.hasSegments()) {
                 LOG.warn(
-                        "the checkpoint {} is corrupt: creating a new one from the store",
+                        "the checkpoint {} is corrupt: creating a new one from the store; check the disk",
                         corrupt.get().directory());
                 snapshots.drop(corrupt.get());
                 snapshots.requestNewer();
@@ -141,7 +141,7 @@ final class StoreScan {
             return step.run();
         } catch (IOException | StoreException failed) {
             if (stop.getCount() > 0) {
-                LOG.warn("could not check the store for damage: {}", failed.getMessage());
+                LOG.warn("could not check the store for damage: {}; correct that cause", failed.getMessage());
             }
             hasFailed = true;
             return Optional.empty();

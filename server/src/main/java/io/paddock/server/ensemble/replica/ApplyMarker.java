@@ -57,7 +57,10 @@ final class ApplyMarker implements AutoCloseable {
         try {
             return read(path);
         } catch (IOException failed) {
-            LOG.warn("cannot record the entry in progress in {}: {}", path, SystemErrors.explain(failed));
+            LOG.warn(
+                    "cannot record the entry in progress in {}: {} (delete that file, and restart the server)",
+                    path,
+                    SystemErrors.explain(failed));
             ApplyMarker unusable = new ApplyMarker(path, new byte[BYTES]);
             unusable.hasFailed = true;
             return unusable;

@@ -90,7 +90,9 @@ public final class DivergenceDetector {
                 .thenAcceptAsync(answers -> judge(servers, answers), task -> judging.runIn(executor, task))
                 .whenComplete((done, failure) -> {
                     if (failure != null) {
-                        LOG.error("could not compare this server's state with that of the other servers", failure);
+                        LOG.error(
+                                "could not compare this server's state with that of the other servers; report it with this log",
+                                failure);
                     }
                 });
     }
@@ -141,12 +143,14 @@ public final class DivergenceDetector {
         reported = Set.copyOf(now);
         if (mismatch.wrong().isEmpty()) {
             LOG.error(
-                    "the servers hold different states after log entry {}, and no majority agrees: {}",
+                    "the servers hold different states after log entry {}, and no majority agrees: {}"
+                            + ". Stop the servers, keep their data, and restore a backup",
                     mismatch.index(),
                     mismatch.digests());
         } else {
             LOG.error(
-                    "servers {} differ from the majority after log entry {}: {}",
+                    "servers {} differ from the majority after log entry {}: {}"
+                            + "; see docs/operate/runbooks/fenced-server.md",
                     mismatch.wrong(),
                     mismatch.index(),
                     mismatch.digests());

@@ -144,7 +144,8 @@ public final class FatalEntries {
                 && skippedIndexes.contains(Long.toString(index))
                 && skipped.contains(nameOf(bytes, index))) {
             LOG.warn(
-                    "skipping entry {} because paddock.skipEntries lists it; these requests have no effect: {}",
+                    "skipping entry {} because paddock.skipEntries lists it; these requests have no effect: {}"
+                            + "; check that every server logs this",
                     index,
                     summary(entry));
             return true;

@@ -184,7 +184,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
 
     /** A failure ends only this reply, not the server. */
     private static HttpReply failure(HttpRequest request, Exception fault) {
-        LOG.error("unexpected failure while answering {}", request, fault);
+        LOG.error("unexpected failure while answering {}; report it with this log", request, fault);
         return Json.failure(new Failure(500, "SystemError", "internal error; see the server's log"));
     }
 

@@ -163,7 +163,9 @@ public final class LocalClient {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable fault) {
-            LOG.error("malformed reply to a client in this process; closing its connection", fault);
+            LOG.error(
+                    "malformed reply to a client in this process; closing its connection. Report it with this log",
+                    fault);
             context.close();
         }
 

@@ -239,7 +239,10 @@ public final class OperatorCommands implements HttpService, AutoCloseable {
             return failure;
         }
         String reason = SystemErrors.explain(cause);
-        LOG.warn("the admin command {} failed: {}", command.text(), AuditLine.excerpt(reason));
+        LOG.warn(
+                "the admin command {} failed: {} (see docs/reference/admin-server.md#statuses-and-limits)",
+                command.text(),
+                AuditLine.excerpt(reason));
         LOG.debug("the cause was", cause);
         String action = command == OperatorCommand.RESTORE ? "restore" : "save";
         return new Failure(

@@ -78,7 +78,7 @@ public final class Console implements HttpService {
                     ? HttpReply.text(404, PLAIN, "the console has no such file; reload the page\n")
                     : file.reply(request);
         } catch (UncheckedIOException unreadable) {
-            LOG.error("unexpected failure while answering {}", request.path(), unreadable);
+            LOG.error("unexpected failure while answering {}; report it with this log", request.path(), unreadable);
             return HttpReply.text(500, PLAIN, "internal error; see the server's log\n");
         }
     }

@@ -46,7 +46,7 @@ public record SiteService(Executor answering, Site site) implements HttpService 
             Page page = site.page(request.path(), request.parameters());
             return HttpReply.text(page.status(), page.contentType(), page.text());
         } catch (RuntimeException | Error fault) {
-            LOG.error("unexpected failure while answering {}", request.path(), fault);
+            LOG.error("unexpected failure while answering {}; report it with this log", request.path(), fault);
             return refusal(HttpResponseStatus.INTERNAL_SERVER_ERROR);
         }
     }

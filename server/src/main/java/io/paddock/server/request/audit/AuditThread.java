@@ -41,7 +41,9 @@ public final class AuditThread {
         try {
             if (!executor.awaitTermination(WAIT_TIMEOUT_S, TimeUnit.SECONDS)) {
                 LOG.warn(
-                        "the audit log is incomplete: its last lines could not be written within {} s", WAIT_TIMEOUT_S);
+                        "the audit log is incomplete: its last lines could not be written within {} s"
+                                + "; free space on its disk, or move that log",
+                        WAIT_TIMEOUT_S);
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

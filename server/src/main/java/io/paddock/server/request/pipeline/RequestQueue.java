@@ -315,7 +315,10 @@ final class RequestQueue {
         try {
             return reads.answer(link.renewed(read), view, count);
         } catch (RuntimeException fault) {
-            LOG.error("unexpected failure while answering {}; closing its connection", read, fault);
+            LOG.error(
+                    "unexpected failure while answering {}; closing its connection. Report it with this log",
+                    read,
+                    fault);
             onFailure.accept("internal error");
             return UnloadedRecords.NOTHING;
         }

@@ -161,7 +161,11 @@ public final class PeerSasl implements PeerAuthentication {
         String text = CONTROL.matcher(reason).replaceAll("?");
         String cause = text.substring(0, Math.min(text.length(), REASON_LENGTH_MAX));
         if (refusals.size() < REFUSALS_LOGGED_MAX && refusals.add(peer.getHostAddress() + " " + cause)) {
-            LOG.warn("refused the server at {}: {}", peer.getHostAddress(), cause);
+            LOG.warn(
+                    "refused the server at {}: {}"
+                            + "; check the JAAS file of that server, and see docs/operate/sasl-between-servers.md",
+                    peer.getHostAddress(),
+                    cause);
         }
     }
 }

@@ -40,7 +40,8 @@ public record SaslPolicy(SaslMechanism mechanism, List<String> superUsers, Strin
         if (!jaas.get().hasSection()) {
             if (!settings.jaasFile().isEmpty()) {
                 LOG.warn(
-                        "clients cannot authenticate by SASL: the JAAS configuration {} has no section {}, only {}",
+                        "clients cannot authenticate by SASL: the JAAS configuration {} has no section {}, only {}"
+                                + "; rename the section, or set zookeeper.sasl.serverconfig",
                         settings.jaasFile(),
                         settings.saslContext(),
                         jaas.get().sections());

@@ -304,7 +304,8 @@ public final class AccessControl {
         for (Denial denial : version.denials().takeUnlogged(linesLeft)) {
             linesLeft--;
             LOG.warn(
-                    "no access rule grants {} to {} at {}{}. The shell's 'access denials' lists such requests",
+                    "no access rule grants {} to {} at {}{}. The shell's 'access denials' lists such requests"
+                            + ". Add a rule if the client needs that subtree",
                     denial.subtree().isEmpty()
                             ? "anything"
                             : Permission.letters(denial.permissions()) + " on " + denial.path(),

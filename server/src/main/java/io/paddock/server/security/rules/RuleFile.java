@@ -119,7 +119,10 @@ final class RuleFile {
 
     private void report(Fault found) {
         if (!fault.equals(Optional.of(found))) {
-            LOG.warn("the previous access rules stay in force where the file is faulty: {}", found.message());
+            LOG.warn(
+                    "the previous access rules stay in force where the file is faulty: {}"
+                            + "; correct the file, or the next start fails",
+                    found.message());
         }
         fault = Optional.of(found);
     }

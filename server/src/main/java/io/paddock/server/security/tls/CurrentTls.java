@@ -67,7 +67,7 @@ public final class CurrentTls implements Supplier<TlsMaterial> {
             LOG.info("{} has changed: new connections use the new content", files());
         } catch (IOException unusable) {
             LOG.warn(
-                    "{} has changed but is invalid, so the previous content stays in use: {}",
+                    "{} has changed but is invalid, so the previous content stays in use: {}; replace the file again",
                     files(),
                     unusable.getMessage());
         }

@@ -130,7 +130,8 @@ public record TlsMaterial(X509KeyManager key, X509ExtendedTrustManager trust, Tl
                             + settings.keyStore().file() + ", the TLS protocols "
                             + settings.protocols() + " and the cipher suites "
                             + (settings.ciphers().isEmpty() ? "of this JVM" : settings.ciphers()) + ": "
-                            + e.getMessage(),
+                            + e.getMessage() + ". Remove the settings enabledProtocols and ciphersuites, or choose"
+                            + " suites for that protocol and key",
                     e);
         }
         warnOfPeriods(store, settings.keyStore().file());

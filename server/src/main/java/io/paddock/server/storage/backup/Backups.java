@@ -162,7 +162,10 @@ public final class Backups implements AutoCloseable {
             PrivateFiles.createFolders(folder.path());
         } catch (IOException impossible) {
             lastFailure = SystemErrors.explain(impossible);
-            LOG.warn("backups cannot be saved in {}: {}", folder.path(), lastFailure);
+            LOG.warn(
+                    "backups cannot be saved in {}: {} (correct the permissions, or set another paddock.backupDir)",
+                    folder.path(),
+                    lastFailure);
             dueNanos = nowNanos + RETRY_NANOS;
         }
     }
@@ -259,11 +262,15 @@ public final class Backups implements AutoCloseable {
             if (followsSchedule && settings.isScheduled()) {
                 dueNanos = host.nanoTime().getAsLong() + RETRY_NANOS;
                 LOG.warn(
-                        "could not save a backup in {}, the next attempt is in an hour: {}",
+                        "could not save a backup in {}, the next attempt is in an hour: {}"
+                                + " (free some space, correct the permissions, or set another paddock.backupDir)",
                         folder.path(),
                         lastFailure);
             } else {
-                LOG.warn("could not save the requested backup in {}: {}", folder.path(), lastFailure);
+                LOG.warn(
+                        "could not save the requested backup in {}: {} (correct that cause, and request the backup again)",
+                        folder.path(),
+                        lastFailure);
             }
             outcome.completeExceptionally(failed);
         }
@@ -273,7 +280,11 @@ public final class Backups implements AutoCloseable {
         try {
             folder.deleteOldest(settings.kept(), saved);
         } catch (IOException failed) {
-            LOG.warn("could not delete old backups in {}: {}", folder.path(), SystemErrors.explain(failed));
+            LOG.warn(
+                    "could not delete old backups in {}: {}"
+                            + " (restore the permissions, and delete the old files yourself)",
+                    folder.path(),
+                    SystemErrors.explain(failed));
         }
     }
 

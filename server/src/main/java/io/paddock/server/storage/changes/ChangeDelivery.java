@@ -160,7 +160,8 @@ final class ChangeDelivery {
             endSweep(log.get());
             return hasMore || sweep.isPresent() || !waiting.isEmpty();
         } catch (IOException | RuntimeException failed) {
-            LOG.error("cannot read recorded changes, so their readers must read the tree again", failed);
+            LOG.error(
+                    "cannot read recorded changes, so their readers must read the tree again; check the disk", failed);
             endAll(End.LOST);
             return false;
         }

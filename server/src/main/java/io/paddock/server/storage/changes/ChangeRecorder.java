@@ -155,7 +155,8 @@ final class ChangeRecorder {
             writer.write();
         } catch (IOException | RuntimeException failed) {
             LOG.error(
-                    "cannot record changes in {}, so /v1/changes is not available until the next start: {}",
+                    "cannot record changes in {}, so /v1/changes is not available until the next start: {}"
+                            + "; free some space, and restart this server",
                     folder,
                     failed.toString());
             hasFailed = true;

@@ -120,7 +120,7 @@ public record PastFiles(DataDirectory data, KeptLog log) {
         if (Stream.of(data.past().toFile(), data.pastLog().toFile())
                 .anyMatch(
                         directory -> directory.getTotalSpace() > 0 && freeBytes.applyAsLong(directory) < START_BYTES)) {
-            LOG.warn("deleting the past, because a disk is nearly full");
+            LOG.warn("deleting the past, because a disk is nearly full; free some space");
             delete(data);
         }
     }

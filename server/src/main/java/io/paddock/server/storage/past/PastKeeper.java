@@ -196,7 +196,12 @@ public final class PastKeeper implements AutoCloseable {
         cutMs = timeMs;
         warnedMsByReason.values().removeIf(warnedMs -> Math.abs(nowMs.getAsLong() - warnedMs) >= settings.hourMs());
         if (warnedMsByReason.putIfAbsent(reason, nowMs.getAsLong()) == null) {
-            LOG.warn("the past of this server now reaches back only to {}, because {}", Moment.ofTime(timeMs), reason);
+            LOG.warn(
+                    "the past of this server now reaches back only to {}, because {}"
+                            + ". Free disk space, raise paddock.pastBytesMax, or correct the clock; other servers may"
+                            + " have more",
+                    Moment.ofTime(timeMs),
+                    reason);
         }
     }
 
@@ -231,7 +236,10 @@ public final class PastKeeper implements AutoCloseable {
             } catch (IOException alsoFailed) {
                 failed.addSuppressed(alsoFailed);
             }
-            LOG.warn("cannot keep the past, so it begins anew at the next snapshot: {}", SystemErrors.explain(failed));
+            LOG.warn(
+                    "cannot keep the past, so it begins anew at the next snapshot: {}"
+                            + " (check the disk; on a file system without hard links, set paddock.pastHours=0)",
+                    SystemErrors.explain(failed));
         }
     }
 

@@ -200,7 +200,8 @@ public final class SnapshotConversion {
             }
             if (withoutAcl > 0) {
                 LOG.warn(
-                        "the uploaded snapshot lacks the ACL of {} znodes, such as {}",
+                        "the uploaded snapshot lacks the ACL of {} znodes, such as {}"
+                                + ". Only the super user has access to them. Set their ACLs, or restore another snapshot",
                         withoutAcl,
                         Printable.of(lastWithoutAcl));
             }

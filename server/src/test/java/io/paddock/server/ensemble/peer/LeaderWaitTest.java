@@ -44,7 +44,8 @@ class LeaderWaitTest {
                             "this server has no leader and does not serve clients: it waits for server 2 at 127.0.0.1:"
                                     + all.get(2).port()
                                     + " (Connection refused), server 3 at " + NOWHERE
-                                    + ":3888 (cannot resolve the host name)");
+                                    + ":3888 (cannot resolve the host name). Start the missing servers. If they run,"
+                                    + " check their server.N lines, the firewall and the name service");
         }
     }
 

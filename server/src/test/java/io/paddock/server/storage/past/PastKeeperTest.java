@@ -155,7 +155,10 @@ final class PastKeeperTest {
 
         try (LogRecorder log = LogRecorder.of(PastKeeper.class)) {
             assertThat(keeper.shrink()).isTrue();
-            assertThat(log.texts()).singleElement().asString().endsWith("a disk is running out of space");
+            assertThat(log.texts())
+                    .singleElement()
+                    .asString()
+                    .contains("a disk is running out of space. Free disk space");
         }
         assertThat(bases()).containsExactly(9L, 19L);
         assertThat(keeper.shrink()).isTrue();

@@ -76,7 +76,7 @@ final class AutomationTest {
 
         String started = bash("paddock server --daemon zoo.cfg");
         try {
-            assertThat(started).contains("Warning: ignoring options that would", ": -XX:+UseConcMarkSweepGC\n");
+            assertThat(started).contains("Warning: ignoring options that would", ": -XX:+UseConcMarkSweepGC. Remove");
             assertThat(bash("! " + shell + " create /open")).doesNotContain("Created");
             assertThat(bash(login + shell + " whoami")).contains("sasl: ann");
             assertThat(bash(login + home + "/bin/zkCli.sh -server " + server + " whoami"))
