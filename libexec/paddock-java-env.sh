@@ -6,6 +6,7 @@
 #   PADDOCK_FILE_HAS_HOME  whether one of these files sets JAVA_HOME
 #   PADDOCK_FILE_FAULT     why one of them could not be run, or has failed
 #   PADDOCK_IGNORED_JAVA   the JAVA_HOME of these files, if it is too old and another Java replaces it
+# If the caller has a function before_environment_file, that gets each file before it runs, and may exit.
 # shellcheck shell=bash
 
 # Whether the file $1 exists, has not run yet, and can run.
@@ -110,6 +111,7 @@ for paddock_place in '' "$paddock_folder"; do
       paddock_file=${BASH_REMATCH[1]}/default/zookeeper
     fi
     if [ "$paddock_file" = "/$paddock_name" ] || ! is_environment_file "$paddock_file"; then continue; fi
+    if declare -F before_environment_file >/dev/null; then before_environment_file "$paddock_file"; fi
     PADDOCK_FILES_READ=${PADDOCK_FILES_READ:+$PADDOCK_FILES_READ$'\n'}$paddock_file
     paddock_options=("${SERVER_JVMFLAGS:-}" "${JVMFLAGS:-}" "${paddock_sets_java_opts:+${JAVA_OPTS:-}}")
     # A unit may have set the same value from the same file.
@@ -119,7 +121,7 @@ for paddock_place in '' "$paddock_folder"; do
     paddock_trap=$(trap -p ERR)
     trap 'note_failed_command "$?" "$_" "$BASH_COMMAND"' ERR
     # shellcheck disable=SC1090
-    if grep -q $'\r' "$paddock_file"; then eval "$(tr -d '\r' <"$paddock_file")"; else . "$paddock_file"; fi
+    if grep -q $'\r' "$paddock_file"; then eval "$(tr -d '\r' <"$paddock_file")"; else builtin . "$paddock_file"; fi
     eval "${paddock_trap:-trap - ERR}"
     set +eu
     # This file may be a leftover, which neither ZooKeeper's own scripts nor Paddock 0.5.0 have read.

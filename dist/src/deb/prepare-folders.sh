@@ -3,15 +3,15 @@
 #   prepare-folders.sh CONFIG
 # It creates a missing folder, and changes the owner of one that belongs to root and holds no data. It does so only once
 # for each folder: one that is missing later may be on a disk that is not mounted.
+# Root runs only the environment files that nobody else can change. If others can change one of them or CONFIG, they could
+# name any folder of the system. The service's user then reads these files, and gets no folder.
 # It fails only if the server's data has disappeared, and systemd then tries again. The server reports all other faults.
 set -euo pipefail
-status=0
-trap 'exit "$status"' EXIT
 # shellcheck source=libexec/paddock-env.sh
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
-. "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
-. "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "$1"
 
+# The status of --list if root does not control one of the files.
+foreign=77
 known=${PADDOCK_ROOT%/usr/share/paddock}/var/lib/misc/paddock-folders
 # Names the data directory of the last start.
 used=${known%/*}/paddock-data
@@ -33,8 +33,32 @@ is_controlled_by_root() {
   done
 }
 
+# The same, also for the place to which its links lead.
+is_roots_own() {
+  [[ $1 == /* ]] && is_controlled_by_root "$1" && is_controlled_by_root "$(readlink -m "$1")"
+}
+
+before_environment_file() {
+  if [ "$EUID" -ne 0 ] || is_roots_own "$1"; then return; fi
+  printf 'Others than root can change %s, so the service gets no folder from root.\n' "$1" >&2
+  exit "$foreign"
+}
+
+# Prints the folders, the data directory first. Run it in a process of its own.
+list_folders() {
+  before_environment_file "$1"
+  . "$PADDOCK_ROOT/libexec/paddock-jvm.sh"
+  # An environment file may include others.
+  eval '.() { before_environment_file "$1"; builtin . "$@"; }; source() { . "$@"; }'
+  builtin . "$PADDOCK_ROOT/libexec/paddock-java-env.sh" "$1" >&2
+  find_java
+  find_server_jar
+  launcher directories "$1" 2>/dev/null
+}
+
+# It reads only the names, because a share that hangs may be mounted on an entry.
 holds_no_data() {
-  [ ! -e "$1" ] || { [ -d "$1" ] && [ -z "$(find "$1/" -mindepth 1 -maxdepth 1 ! -name myid ! -name lost+found)" ]; }
+  [ ! -e "$1" ] || { [ -d "$1" ] && [ -z "$(ls -A --ignore=myid --ignore=lost+found "$1/")" ]; }
 }
 
 # Any file shows that the disk is there, such as the myid of a member that was wiped on purpose.
@@ -60,9 +84,22 @@ has_line() {
   [ -f "$1" ] && grep -q -x -F -- "$2" "$1"
 }
 
-find_java
-find_server_jar
-folders=$(launcher directories "$1" 2>/dev/null)
+as_user() {
+  setpriv --reuid="$user" --regid="$(id -g "$user")" --init-groups --no-new-privs "$@"
+}
+
+if [ "$1" = --list ]; then
+  list_folders "$2"
+  exit
+fi
+status=0
+trap 'exit "$status"' EXIT
+may_give=yes
+folders=$("$BASH" "$0" --list "$1") || {
+  [ $? -eq "$foreign" ] || exit
+  may_give=
+  folders=$(as_user "$BASH" "$0" --list "$1")
+}
 data=${folders%%$'\n'*}
 if has_line "$used" "$data"; then
   while IFS= read -r folder; do
@@ -82,7 +119,7 @@ while IFS= read -r folder; do
   fi
   is_new=
   has_line "$known" "$folder" || is_new=yes
-  if holds_no_data "$folder" && is_controlled_by_root "$folder" && is_controlled_by_root "$(readlink -m "$folder")"; then
+  if [ -n "$may_give" ] && holds_no_data "$folder" && is_roots_own "$folder"; then
     if [ -z "$is_new" ]; then
       printf '%s was in use, and is now missing or empty. Mount its disk. To start without its data, run: %s\n' \
         "$folder" "install -d -m 0750 -o $user $(printf %q "$folder")" >&2
@@ -94,5 +131,5 @@ while IFS= read -r folder; do
   if [ -n "$is_new" ] && [ -d "$folder" ]; then printf '%s\n' "$folder" >>"$known"; fi
 done <<<"$folders"
 # The start script creates this file too, but it may fail before that.
-has_files "$data" || setpriv --reuid="$user" --regid="$(id -g "$user")" --init-groups touch "$data/paddock.lock" 2>/dev/null
+has_files "$data" || as_user touch "$data/paddock.lock" 2>/dev/null
 has_line "$used" "$data" || printf '%s\n' "$data" >"$used"

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The Debian package, unpacked into a folder. The tests run the commands of its unit as systemd would, without its sandbox. */
 @Tag("surface")
@@ -197,6 +199,29 @@ final class DebianPackageTest {
         prepareFolders();
 
         assertThat(Files.getOwner(system).getName()).isEqualTo("root");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"java.env", "included.env", "zoo.cfg"})
+    void aFileThatTheServicesUserCanChangeNeitherRunsAsRootNorGivesItAFolder(String name) throws Exception {
+        assumeRoot();
+        Path settings = root.resolve("etc/paddock");
+        Path system = Files.createDirectories(root.resolve("etc/for-" + name));
+        configure(system);
+        Files.writeString(settings.resolve("java.env"), "echo java.env runs as $(id -un)\n. $ZOOCFGDIR/included.env\n");
+        Files.writeString(settings.resolve("included.env"), "echo included.env runs as $(id -un)\n");
+        succeed(List.of("chown", USER, settings.resolve(name).toString()));
+
+        try {
+            assertThat(prepareFolders())
+                    .contains("Others than root can change " + settings.resolve(name), "included.env runs as " + USER)
+                    .doesNotContain(name + " runs as root");
+            assertThat(Files.getOwner(system).getName()).isEqualTo("root");
+        } finally {
+            Files.delete(settings.resolve("java.env"));
+            Files.delete(settings.resolve("included.env"));
+            succeed(List.of("chown", "root", settings.resolve("zoo.cfg").toString()));
+        }
     }
 
     private static void assumeRoot() {
