@@ -311,18 +311,22 @@ public final class LiveStatus implements ServerStatus {
         private final Path backupDir = backups.folder().toAbsolutePath().normalize();
         private long bytes;
 
-        /** A walk reads the attributes of each entry, and would wait for a share that is mounted for the backups. */
-        private void add(Path path) throws IOException {
-            Path place = path.toAbsolutePath().normalize();
-            if (!backupDir.startsWith(place)
-                    || backupDir.equals(data.root().toAbsolutePath().normalize())) {
-                Files.walkFileTree(path, this);
-            } else if (backupDir.equals(place)) {
-                bytes += backups.bytes();
-            } else if (Files.isDirectory(path)) {
-                try (Stream<Path> entries = Files.list(path)) {
+        /**
+         * A walk reads the attributes of each entry, and would wait for a share. That may be mounted on any directory on
+         * the way to the backups, so only their last listing counts for the entry that leads to them.
+         */
+        private void add(Path directory) throws IOException {
+            Path place = directory.toAbsolutePath().normalize();
+            if (!backupDir.startsWith(place) || backupDir.equals(place)) {
+                Files.walkFileTree(directory, this);
+            } else if (Files.isDirectory(directory)) {
+                try (Stream<Path> entries = Files.list(directory)) {
                     for (Path entry : entries.toList()) {
-                        add(entry);
+                        if (backupDir.startsWith(entry.toAbsolutePath().normalize())) {
+                            bytes += backups.bytes();
+                        } else {
+                            Files.walkFileTree(entry, this);
+                        }
                     }
                 }
             }

@@ -24,6 +24,7 @@ import io.paddock.server.ensemble.reconfig.RaftMembers;
 import io.paddock.server.ensemble.replica.StateOpener;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.process.RestartHandler;
+import io.paddock.server.process.SystemErrors;
 import io.paddock.server.request.state.PublishedState;
 import io.paddock.server.storage.DataDirectory;
 import io.paddock.server.storage.backup.NewestBackup;
@@ -450,12 +451,22 @@ public final class StoreCondition implements OwnData {
     }
 
     private String restoreAdvice() throws IOException {
-        Path folder = config.backups().folder();
-        String backup = NewestBackup.in(folder, RecordFile.serverAt(data.root()).orElse(1))
-                .map(newest -> "the newest backup, " + newest + ", to a safe place")
-                .orElse("a backup of your own to this machine; there is none in " + folder);
-        return "Copy " + backup + ". Then move dataDir and dataLogDir away, start this server, and run '"
+        return "Copy " + backupToCopy() + ". Then move dataDir and dataLogDir away, start this server, and run '"
                 + Launcher.shellCommand() + " snapshot restore' with that file";
+    }
+
+    /** A fault of the backups' directory must not hide the corruption. */
+    private String backupToCopy() throws IOException {
+        Path folder = config.backups().folder();
+        int server = RecordFile.serverAt(data.root()).orElse(1);
+        try {
+            return NewestBackup.in(folder, server)
+                    .map(newest -> "the newest backup, " + newest + ", to a safe place")
+                    .orElse("a backup of your own to this machine; there is none in " + folder);
+        } catch (IOException unreadable) {
+            return "the newest backup to a safe place, once its directory can be read ("
+                    + SystemErrors.explain(unreadable) + ")";
+        }
     }
 
     /** Returns a handler that restarts the server if a corrupt store has caused a failure, and otherwise calls {@code fatal}. */

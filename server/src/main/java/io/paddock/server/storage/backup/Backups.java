@@ -114,14 +114,18 @@ public final class Backups implements AutoCloseable {
             String release,
             BooleanSupplier serves,
             ExecutorService worker) {
-        Host host = new Host(
+        return new Backups(
+                settings, new BackupFolder(settings.folder(), server), freeze, release, thisMachine(serves), worker);
+    }
+
+    static Host thisMachine(BooleanSupplier serves) {
+        return new Host(
                 serves,
                 InstantSource.system(),
                 System::nanoTime,
                 folder -> folder.toFile().getUsableSpace(),
                 // It needs no shutdown, because its thread ends when it is idle.
                 OnDemandThreads.atMost(1, OptionalWork.threads("backup-listing", "list the backups")));
-        return new Backups(settings, new BackupFolder(settings.folder(), server), freeze, release, host, worker);
     }
 
     Backups(

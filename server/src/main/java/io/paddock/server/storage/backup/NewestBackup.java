@@ -9,9 +9,9 @@ public final class NewestBackup {
 
     private NewestBackup() {}
 
-    /** Returns the newest complete backup that this server has saved in this folder. */
+    /** Returns the newest complete backup that this server has saved in this folder. Fails if the folder hangs. */
     public static Optional<Path> in(Path folder, int server) throws IOException {
-        return new BackupFolder(folder, server)
-                .saved().stream().findFirst().map(backup -> folder.resolve(backup.name()));
+        return new BackupListing(new BackupFolder(folder, server), Backups.thisMachine(() -> false))
+                .current().stream().findFirst().map(backup -> folder.resolve(backup.name()));
     }
 }
