@@ -20,12 +20,14 @@ import io.paddock.server.process.LaunchNote;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.process.LogQueue;
 import io.paddock.server.process.NameCache;
+import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.Printable;
 import io.paddock.server.process.PrintableLog;
 import io.paddock.server.process.ProcessEnd;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.process.StartReport;
 import io.paddock.server.process.StartWarnings;
+import io.paddock.server.process.StopDeadline;
 import io.paddock.server.process.SystemErrors;
 import io.paddock.server.request.audit.AuditLog;
 import io.paddock.server.storage.DataDirectory;
@@ -201,8 +203,11 @@ public final class Main {
     private void stop() {
         int status = EXIT_STOPPED;
         Optional<String> failure = Optional.empty();
+        StopDeadline deadline = new StopDeadline();
+        new OptionalWork("limit the time of the stop")
+                .runIn(task -> new Thread(task, "stop-deadline").start(), () -> haltAt(deadline));
         try {
-            boolean hadStarted = loop.isPresent() && loop.get().stop(PaddockServer::stop);
+            boolean hadStarted = loop.isPresent() && loop.get().stop(server -> server.stop(deadline::renew));
             if (!hadStarted) {
                 failure = Optional.of("it was stopped while it was starting");
                 log.info("stopped while starting");
@@ -215,6 +220,19 @@ public final class Main {
             status = EXIT_FATAL;
         }
         processEnd.halt(status, failure, Optional.empty());
+    }
+
+    private void haltAt(StopDeadline deadline) {
+        try {
+            deadline.await();
+        } catch (InterruptedException unexpected) {
+            Thread.currentThread().interrupt();
+            return;
+        }
+        log.error(
+                "this server did not stop cleanly, because its stop has made no progress for {} s; the next start recovers its data",
+                StopDeadline.TICKS_MAX);
+        processEnd.halt(EXIT_FATAL, Optional.empty(), Optional.empty());
     }
 
     /** Reports the progress of the start, until the server serves. Guarded by itself. */

@@ -386,7 +386,8 @@ public final class PaddockServer implements AutoCloseable {
                         ensemble,
                         changes,
                         new OperatorServices.Threads(threads.operations(), timer),
-                        audit),
+                        audit,
+                        statistics.floods()),
                 statistics,
                 audit,
                 budget,
@@ -557,8 +558,13 @@ public final class PaddockServer implements AutoCloseable {
 
     /** Stops like {@link #close}, but first waits for up to {@code paddock.stopWaitSeconds} while the quorum needs this server. */
     public void stop() {
+        stop(() -> {});
+    }
+
+    /** Like {@link #stop()}, and runs {@code whileNeeded} about once a second while the quorum needs this server. */
+    void stop(Runnable whileNeeded) {
         try {
-            replicated.ensemble().awaitStop();
+            replicated.ensemble().awaitStop(whileNeeded);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }

@@ -56,6 +56,7 @@ import io.paddock.server.ensemble.protocol.ListDenials;
 import io.paddock.server.ensemble.protocol.VerifyUpload;
 import io.paddock.server.ensemble.replica.Leadership;
 import io.paddock.server.ensemble.replica.PublishedTree;
+import io.paddock.server.metrics.Floods;
 import io.paddock.server.metrics.RequestSamples;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.process.NamedThreads;
@@ -263,8 +264,9 @@ public final class OperatorServices implements AutoCloseable {
             EnsembleDuties ensemble,
             Optional<ChangeFeed> changes,
             Threads threads,
-            AuditLog audit) {
-        new LimitLoader(published, connections, rules, threads.timer(), limits).start();
+            AuditLog audit,
+            Floods floods) {
+        new LimitLoader(published, connections, rules, floods, threads.timer(), limits).start();
         return new Operations(
                 rights::check,
                 settings,
@@ -322,7 +324,8 @@ public final class OperatorServices implements AutoCloseable {
             case RIGHTS -> Operations.describingRights(settings, data.operatorSecret());
             case SERVERS -> (wanted, sender) -> servers.read();
             case HEALTH ->
-                (wanted, sender) -> reading(all -> all.health().check().lines());
+                (wanted, sender) ->
+                        reading(all -> all.health().check(sender.identities()).lines());
             case TOP -> (wanted, sender) -> reading(all -> load(all, sender));
             case CHILDREN ->
                 (wanted, sender) ->

@@ -369,6 +369,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter impleme
             if (isClosing()) {
                 endIfSent();
             } else if (sender.isTaking() && !flow.isPaused() && mayGoOn()) {
+                flow.noteBacklog();
                 nextTurn();
             }
         }

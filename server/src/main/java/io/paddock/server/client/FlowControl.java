@@ -2,10 +2,14 @@ package io.paddock.server.client;
 
 import io.netty.channel.Channel;
 import io.paddock.server.metrics.Counter;
+import io.paddock.server.metrics.Flood;
 import io.paddock.server.request.PendingRequest;
 import io.paddock.server.request.pipeline.RequestPipeline;
 import io.paddock.server.request.wire.Call;
+import io.paddock.server.security.rules.AccessRules;
+import io.paddock.server.security.rules.Tenant;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Decides when a connection reads from its socket, and when it pauses. Owned by the event loop of the connection. */
 final class FlowControl {
@@ -25,12 +29,16 @@ final class FlowControl {
 
     private static final int BACKLOG_BYTES_MAX = 16 << 20;
 
+    /** A busy connection has thousands of turns in a second, and reports only a few of them. */
+    private static final long BACKLOG_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private final ClientGate gate;
     private final RequestPipeline pipeline;
     private final ConnectionTasks tasks;
     private final Channel channel;
     private final Runnable afterPause;
 
+    private long backlogNanos = System.nanoTime() - BACKLOG_STEP_NANOS;
     private double owedMs;
     private boolean isPaused;
     private boolean isLimited;
@@ -102,8 +110,28 @@ final class FlowControl {
         if (pauseMs > 0) {
             owedMs = 0;
             gate.statistics().count(Counter.WRITERS_DELAYED);
+            noteFlood(Flood.Cause.WRITES);
             pause(pauseMs);
         }
+    }
+
+    /** Notes that a turn has ended before the client's requests were answered. A limit causes that by itself. */
+    void noteBacklog() {
+        long nowNanos = System.nanoTime();
+        if (!isLimited && nowNanos - backlogNanos >= BACKLOG_STEP_NANOS) {
+            backlogNanos = nowNanos;
+            noteFlood(Flood.Cause.REQUESTS);
+        }
+    }
+
+    private void noteFlood(Flood.Cause cause) {
+        AccessRules rules = gate.access().rules().current().rules();
+        String tenant = pipeline.identities().stream()
+                .flatMap(identity -> rules.tenantOf(identity).stream())
+                .map(Tenant::name)
+                .findFirst()
+                .orElse("");
+        gate.statistics().floods().note(new Flood(cause, tenant), System.nanoTime());
     }
 
     /** Pauses, unless the connection is paused already. */

@@ -151,8 +151,8 @@ public final class EnsembleDuties {
     }
 
     /** Waits until the ensemble can spare this server, or {@code paddock.stopWaitSeconds} ends the wait. The thread that stops it. */
-    public void awaitStop() throws InterruptedException {
-        stopWait.await();
+    public void awaitStop(Runnable whileNeeded) throws InterruptedException {
+        stopWait.await(whileNeeded);
     }
 
     /** Exits if this server has caught up with a leader that keeps an older format, see {@link OlderEnsembleCheck}. */

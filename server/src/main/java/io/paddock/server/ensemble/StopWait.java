@@ -60,8 +60,8 @@ final class StopWait {
         return intent;
     }
 
-    /** Returns when this server may stop, or has waited for as long as it may. */
-    void await() throws InterruptedException {
+    /** Returns when this server may stop, or has waited for as long as it may. Runs {@code whileNeeded} in each round. */
+    void await(Runnable whileNeeded) throws InterruptedException {
         long beginNanos = System.nanoTime();
         long countsFromNanos = beginNanos;
         String logged = "";
@@ -69,6 +69,7 @@ final class StopWait {
         raft.dropPriority();
         Optional<String> obstacle = waitSeconds == 0 ? Optional.empty() : tryToLeave();
         while (obstacle.isPresent()) {
+            whileNeeded.run();
             if (keepsQuorum && ask(peers.others()).hasStayingVoter(RaftMember.votes(raft.members()))) {
                 countsFromNanos = System.nanoTime();
             }

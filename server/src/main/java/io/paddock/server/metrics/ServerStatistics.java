@@ -30,6 +30,7 @@ public final class ServerStatistics {
     private final LogStatistics log;
 
     private final Namespaces namespaces = new Namespaces();
+    private final Floods floods = new Floods();
     private final LongAdder slowFsyncs = new LongAdder();
     private volatile long lastFsyncMs = -1;
     private volatile long lastElectionMs = -1;
@@ -169,6 +170,11 @@ public final class ServerStatistics {
     /** Reads and writes by the first element of their paths. */
     public Namespaces namespaces() {
         return namespaces;
+    }
+
+    /** Returns the floods, which no reset of the statistics hides. */
+    public Floods floods() {
+        return floods;
     }
 
     /** Counts one. */

@@ -3,6 +3,7 @@ package io.paddock.server.admin.clients;
 import io.paddock.server.client.ConnectionTable;
 import io.paddock.server.client.limit.ActiveLimits;
 import io.paddock.server.client.limit.ClientLimit;
+import io.paddock.server.metrics.Floods;
 import io.paddock.server.process.ServerTimer;
 import io.paddock.server.process.SingleFlight;
 import io.paddock.server.request.state.PublishedState;
@@ -24,6 +25,7 @@ public final class LimitLoader {
     private final PublishedState state;
     private final ConnectionTable connections;
     private final AccessControl rules;
+    private final Floods floods;
     private final ServerTimer timer;
     private final Executor thread;
     private final SingleFlight loading = new SingleFlight();
@@ -39,11 +41,13 @@ public final class LimitLoader {
             PublishedState state,
             ConnectionTable connections,
             AccessControl rules,
+            Floods floods,
             ServerTimer timer,
             Executor thread) {
         this.state = state;
         this.connections = connections;
         this.rules = rules;
+        this.floods = floods;
         this.timer = timer;
         this.thread = thread;
     }
@@ -77,7 +81,8 @@ public final class LimitLoader {
 
     private void enforce(StoredLimits stored, long nowMs) {
         List<ClientLimit> limits = stored.inForce(nowMs);
-        connections.enforce(new ActiveLimits(limits, rules.stored().present(), rules::isOperator, System.nanoTime()));
+        connections.enforce(
+                new ActiveLimits(limits, rules.stored().present(), floods, rules::isOperator, System.nanoTime()));
         limits.stream()
                 .mapToLong(ClientLimit::untilMs)
                 .filter(untilMs -> untilMs != 0)

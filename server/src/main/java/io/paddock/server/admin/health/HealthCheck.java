@@ -226,13 +226,7 @@ final class HealthCheck {
                     "The log and the metric `quota_exceeded_error_per_namespace` name the subtree. Delete znodes there,"
                             + " or raise its quota."));
         }
-        if (isReported(servers, Stat.WRITERS_SLOWED)) {
-            problems.add(ofEnsemble(
-                    Severity.NOTICE,
-                    "flooding",
-                    "In the last five minutes, clients have written faster than the disks could follow, and were slowed.",
-                    "Find them with the shell's `top --by bytes`, and slow them with `limit`."));
-        }
+        FloodCheck.of(servers).ifPresent(problems::add);
         return problems;
     }
 

@@ -1,6 +1,7 @@
 package io.paddock.server.admin.health;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.paddock.acl.Identity;
 import io.paddock.server.admin.monitor.MetricsPage;
 import io.paddock.server.admin.operations.OperatorRights;
 import io.paddock.server.admin.status.MemberFigures;
@@ -98,14 +99,24 @@ public final class HealthMonitor {
         this.format = format;
     }
 
-    /** Returns the current health. May wait for two seconds. */
-    public Report check() {
+    /** Returns the current health, as a client with these identities may see it. May wait for two seconds. */
+    public Report check(List<Identity> reader) {
+        Health health = check();
+        // The rights of a reader may need a scan of the tree.
+        boolean hasNames = health.problems().stream().anyMatch(problem -> !problem.equals(problem.withNames()));
+        List<Problem> problems = hasNames && rights.isTrusted(reader)
+                ? health.problems().stream().map(Problem::withNames).toList()
+                : health.problems();
+        return new Report(health, dated(problems), rights.describe());
+    }
+
+    private Health check() {
         List<MemberFigures.Member> all = members.collect();
         RaftCheck.Observer self = new RaftCheck.Observer(members.self(), members.heardMs(), members.unansweredMs());
         Health found = HealthCheck.of(all, AdmissionCheck.of(all, admission), self, format.getAsInt(), Instant.now());
         Health health = noSpace.get().map(found::rejectingGrowth).orElse(found).limiting(limits.getAsInt());
         last = new Checked(health.problems(), System.nanoTime());
-        return new Report(health, dated(health.problems()), rights.describe());
+        return health;
     }
 
     /** Returns the problems of the last check, for the metric. Does not wait, and never passes an old result off as new. */
@@ -142,7 +153,7 @@ public final class HealthMonitor {
     /** Checks the health to date its problems, and for the metric. The time between two calls is the precision of {@link Dated#sinceMs}. */
     public void noteProblems() {
         try {
-            check();
+            var _ = dated(check().problems());
         } catch (RuntimeException failed) {
             // This is usual while the store is being replaced.
             LOG.debug("cannot check the health of the ensemble", failed);

@@ -5,7 +5,6 @@ import io.paddock.server.client.Refusal;
 import io.paddock.server.client.RefusedClients;
 import io.paddock.server.ensemble.protocol.ServerStats;
 import io.paddock.server.ensemble.protocol.Stat;
-import io.paddock.server.metrics.Counter;
 import io.paddock.server.metrics.ServerStatistics;
 import io.paddock.server.metrics.Summary;
 import io.paddock.server.metrics.Timing;
@@ -40,7 +39,6 @@ public final class OwnCondition {
     private final RefusedClients refusals;
     private final BooleanSupplier isUnchecked;
     private final RecentCount quotaRejections;
-    private final RecentCount writerPauses;
 
     /** Two earlier readings of the flushes, half a minute apart. */
     @GuardedBy("this")
@@ -67,7 +65,6 @@ public final class OwnCondition {
         this.backups = backups;
         this.refusals = refusals;
         this.quotaRejections = new RecentCount(statistics.namespaces()::quotaErrors, REFUSALS_WITHIN);
-        this.writerPauses = new RecentCount(() -> statistics.counted(Counter.WRITERS_DELAYED), REFUSALS_WITHIN);
     }
 
     /** @param gauges see {@link LiveStatus#gauges} */
@@ -92,7 +89,6 @@ public final class OwnCondition {
         }
         measureBackups(found);
         found.put(Stat.QUOTA_REACHED, quotaRejections.hasRisen(System.nanoTime()) ? 1L : 0L);
-        found.put(Stat.WRITERS_SLOWED, writerPauses.hasRisen(System.nanoTime()) ? 1L : 0L);
         found.put(Stat.CHECK_FAILED, isUnchecked.getAsBoolean() ? 1L : 0L);
         double used = (double) gauges.get(Stat.CLIENT_MEMORY_BYTES).orElseThrow()
                 / gauges.get(Stat.CLIENT_MEMORY_BYTES_MAX).orElseThrow();

@@ -136,6 +136,7 @@ public final class ServerFigures {
                 Optional.of(ProductVersion.release()),
                 clients.isNone() ? Optional.empty() : Optional.of(clients.toString()),
                 Optional.of(condition.recentRefusals()),
+                statistics.floods().recent(System.nanoTime()),
                 numbers,
                 gauges.lags(),
                 RaftReport.NONE,

@@ -1,6 +1,8 @@
 package io.paddock.server.client.limit;
 
 import io.paddock.acl.Identity;
+import io.paddock.server.metrics.Flood;
+import io.paddock.server.metrics.Floods;
 import io.paddock.server.security.rules.AccessRules;
 import io.paddock.server.security.rules.Tenant;
 import java.util.Comparator;
@@ -32,18 +34,23 @@ public final class ActiveLimits {
 
     /** @param isExempt whether the configuration names a client as an operator */
     public ActiveLimits(List<ClientLimit> limits, Predicate<List<Identity>> isExempt, long nowNanos) {
-        this(limits, List.of(), isExempt, nowNanos);
+        this(limits, List.of(), new Floods(), isExempt, nowNanos);
     }
 
-    /** Adds the rates of tenants. */
+    /** Adds the rates of tenants, and tells {@code floods} of each tenant that uses up its rate. */
     public ActiveLimits(
-            List<ClientLimit> limits, List<Tenant> tenants, Predicate<List<Identity>> isExempt, long nowNanos) {
+            List<ClientLimit> limits,
+            List<Tenant> tenants,
+            Floods floods,
+            Predicate<List<Identity>> isExempt,
+            long nowNanos) {
         for (Tenant tenant : tenants) {
             if (tenant.limits().rate() > 0) {
                 Pace pace = new Pace(
                         new ClientLimit(
                                 ClientName.of(tenant.login()), tenant.limits().rate(), 0),
-                        nowNanos);
+                        nowNanos,
+                        fullNanos -> floods.note(new Flood(Flood.Cause.RATE, tenant.name()), fullNanos));
                 AccessRules.spellingsOf(tenant.login()).forEach(login -> ofTenants.put(ClientName.of(login), pace));
             }
         }

@@ -1,5 +1,6 @@
 package io.paddock.server.ensemble.protocol;
 
+import io.paddock.server.metrics.Flood;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.OptionalLong;
  * @param version its release, for people
  * @param clientAddress the address on which it accepts clients
  * @param refusals the reasons for which it has recently refused clients
+ * @param floods the clients that it has recently held back
  * @param lags how many log entries each other server lacks, by id; only a leader knows that
  * @param raft what Raft knows about the leader and the progress of the servers
  * @param unknown the statistics of a later release, which the HTTP API passes on
@@ -23,6 +25,7 @@ public record ServerStats(
         Optional<String> version,
         Optional<String> clientAddress,
         Optional<List<String>> refusals,
+        List<Flood> floods,
         Map<Stat, Long> numbers,
         Map<Integer, Long> lags,
         RaftReport raft,
@@ -35,6 +38,7 @@ public record ServerStats(
 
     public ServerStats {
         refusals = refusals.map(List::copyOf);
+        floods = List.copyOf(floods);
         numbers = Map.copyOf(numbers);
         lags = Map.copyOf(lags);
         unknown = Map.copyOf(unknown);
@@ -47,6 +51,7 @@ public record ServerStats(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 numbers,
                 lags,
                 RaftReport.NONE,
@@ -69,16 +74,17 @@ public record ServerStats(
     public ServerStats with(Stat stat, long value) {
         Map<Stat, Long> changed = new HashMap<>(numbers);
         changed.put(stat, value);
-        return new ServerStats(role, version, clientAddress, refusals, changed, lags, raft, unknown);
+        return new ServerStats(role, version, clientAddress, refusals, floods, changed, lags, raft, unknown);
     }
 
     /** Returns a copy with this role. */
     public ServerStats withRole(String current) {
-        return new ServerStats(Optional.of(current), version, clientAddress, refusals, numbers, lags, raft, unknown);
+        return new ServerStats(
+                Optional.of(current), version, clientAddress, refusals, floods, numbers, lags, raft, unknown);
     }
 
     /** Returns a copy with this report. */
     public ServerStats with(RaftReport current) {
-        return new ServerStats(role, version, clientAddress, refusals, numbers, lags, current, unknown);
+        return new ServerStats(role, version, clientAddress, refusals, floods, numbers, lags, current, unknown);
     }
 }

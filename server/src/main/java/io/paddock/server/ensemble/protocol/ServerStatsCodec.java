@@ -1,9 +1,11 @@
 package io.paddock.server.ensemble.protocol;
 
+import io.paddock.server.metrics.Flood;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -22,6 +24,7 @@ public final class ServerStatsCodec {
     private static final String HIDDEN = "condition.";
 
     private static final String REFUSALS = HIDDEN + "refusals";
+    private static final String FLOODS = HIDDEN + "floods";
     private static final Pattern LAG = Pattern.compile(LAG_OF + "\\d{1,9}");
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,18}");
     private static final Map<String, Stat> BY_WIRE_NAME = Stream.of(Stat.values())
@@ -67,6 +70,13 @@ public final class ServerStatsCodec {
         fields.putAll(RaftReportCodec.encode(stats.raft()));
         stats.clientAddress().ifPresent(address -> fields.put(CLIENT_ADDRESS, address));
         stats.refusals().ifPresent(reasons -> fields.put(REFUSALS, String.join(",", reasons)));
+        if (!stats.floods().isEmpty()) {
+            fields.put(
+                    FLOODS,
+                    stats.floods().stream()
+                            .map(flood -> flood.cause().name() + ":" + flood.tenant())
+                            .collect(Collectors.joining(",")));
+        }
         stats.lags()
                 .keySet()
                 .forEach(server ->
@@ -82,6 +92,7 @@ public final class ServerStatsCodec {
         Optional<String> address = Optional.ofNullable(rest.remove(CLIENT_ADDRESS));
         Optional<List<String>> refusals = Optional.ofNullable(rest.remove(REFUSALS))
                 .map(reasons -> reasons.isEmpty() ? List.of() : List.of(reasons.split(",", -1)));
+        List<Flood> floods = floodsIn(Objects.requireNonNullElse(rest.remove(FLOODS), ""));
         Map<Stat, Long> numbers = new EnumMap<>(Stat.class);
         Map<Integer, Long> lags = new HashMap<>();
         Map<String, String> unknown = new HashMap<>();
@@ -96,6 +107,15 @@ public final class ServerStatsCodec {
             }
         });
         return new ServerStats(
-                role, version, address, refusals, numbers, lags, RaftReportCodec.decode(fields), unknown);
+                role, version, address, refusals, floods, numbers, lags, RaftReportCodec.decode(fields), unknown);
+    }
+
+    /** Leaves out the causes of a later release. */
+    private static List<Flood> floodsIn(String text) {
+        return Stream.of(text.split(",", -1))
+                .flatMap(word -> Stream.of(Flood.Cause.values())
+                        .filter(cause -> word.startsWith(cause.name() + ":"))
+                        .map(cause -> new Flood(cause, word.substring(word.indexOf(':') + 1))))
+                .toList();
     }
 }

@@ -78,8 +78,6 @@ public enum Stat {
     BACKUP_HANGS("condition.backup_hangs", ""),
     /** 1 if a hard quota has rejected a write in the last five minutes, while this server was the leader. */
     QUOTA_REACHED("condition.quota_reached", ""),
-    /** 1 if clients have written faster than the store could follow in the last five minutes. */
-    WRITERS_SLOWED("condition.writers_slowed", ""),
     /** 1 while ZooKeeper's files lie where a backup job would take them for current ones. */
     STALE_FILES("condition.stale_files", ""),
     PAST_BYTES("", "past_bytes"),

@@ -12,8 +12,8 @@ import java.util.Map;
 final class Diagnosis {
     private Diagnosis() {}
 
-    static HttpReply health(Exchange exchange) {
-        HealthMonitor.Report report = exchange.overview().health().check();
+    static HttpReply health(Exchange exchange) throws Failure {
+        HealthMonitor.Report report = exchange.overview().health().check(exchange.identities());
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("status", report.health().status());
         fields.put("serving", report.health().isServing());

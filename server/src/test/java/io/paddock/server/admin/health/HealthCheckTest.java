@@ -414,12 +414,28 @@ class HealthCheckTest {
         assertThat(health.problems()).extracting(Problem::kind).containsExactly(kinds.split(" "));
     }
 
+    @Test
+    void floodsAreOneNoticeThatNamesTheirTenantsOnlyToTrustedOperators() {
+        Health health = check(
+                List.of(server(1, "leader", Map.of("condition.floods", "RATE:shop,WRITES:,RATE:crm,LATER:other"))),
+                EnsembleFormat.CURRENT,
+                NOW);
+
+        assertThat(health.status()).isEqualTo("healthy");
+        assertThat(health.problems())
+                .filteredOn(problem -> problem.kind().equals("flooding"))
+                .singleElement()
+                .satisfies(problem -> {
+                    assertThat(problem.text() + problem.remedy()).doesNotContain("shop", "crm");
+                    assertThat(problem.trustedText())
+                            .isEqualTo("In the last five minutes, clients have written faster than the disks could"
+                                    + " follow; the clients of the tenants crm, shop have kept using up their"
+                                    + " tenant's rate.");
+                });
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "backup_hangs, warning, backup-hangs",
-        "quota_reached, healthy, quota-reached",
-        "writers_slowed, healthy, flooding"
-    })
+    @CsvSource({"backup_hangs, warning, backup-hangs", "quota_reached, healthy, quota-reached"})
     void aShareThatHangsIsAWarningButATenantCausesOnlyNotices(String flag, String status, String kind) {
         Health health =
                 check(List.of(server(1, "leader", Map.of("condition." + flag, "1"))), EnsembleFormat.CURRENT, NOW);

@@ -3,7 +3,9 @@ package io.paddock.server.client.limit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.acl.Identity;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +16,18 @@ class ClientLimitTest {
 
     private static ClientLimit limit(String request) {
         return ClientLimit.requested(request, 1000).orElseThrow();
+    }
+
+    @Test
+    void aPaceIsFullOnlyInTheSecondsInWhichItsClientsUseMostOfIt() {
+        List<Long> fullMs = new ArrayList<>();
+        Pace pace = new Pace(limit("rate=10 sasl:a"), 0, nanos -> fullMs.add(TimeUnit.NANOSECONDS.toMillis(nanos)));
+
+        for (long ms = 0; ms <= 6_000; ms += ms < 2_000 ? 100 : 200) {
+            pace.reserve(0, TimeUnit.MILLISECONDS.toNanos(ms));
+        }
+
+        assertThat(fullMs).containsExactly(1_000L, 2_000L);
     }
 
     @Test
