@@ -95,8 +95,14 @@ spec:
             readOnlyRootFilesystem: true
             capabilities:
               drop: ["ALL"]
-          # Pods are numbered from 0, servers from 1.
-          command: ["bash", "-c", "ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec entrypoint.sh start"]
+          # The watchdog kills a frozen server, also while its pod terminates. Pods are numbered from 0, servers from 1.
+          command:
+            - bash
+            - -c
+            - |
+              server=$BASHPID
+              watchdog.sh "$server" http://localhost:7000/live &
+              ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec entrypoint.sh start
           env:
             - name: ZOO_STANDALONE_ENABLED
               value: "false"

@@ -30,6 +30,7 @@ link "$home/container/entrypoint.sh" /usr/local/bin/entrypoint.sh /docker-entryp
   /opt/bitnami/scripts/zookeeper/{entrypoint,run}.sh /etc/confluent/docker/run
 link "$home/container/commands.sh" /usr/local/bin/{paddock,paddock-shell,zkServer.sh,zkCli.sh,zkCleanup.sh,zookeeper-shell,cub} \
   /usr/local/bin/zookeeper-server-{start,stop} /opt/bitnami/scripts/zookeeper/healthcheck.sh
+link "$home/container/watchdog.sh" /usr/local/bin/watchdog.sh
 # Health checks of the official image call bin/zkServer.sh in the working directory.
 link /usr/local/bin "$home/container/bin" /opt/bitnami/zookeeper/bin
 link "$home/container/trust-in-java.sh" /etc/ca-certificates/update.d/paddock

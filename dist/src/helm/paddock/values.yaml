@@ -58,14 +58,19 @@ stopWaitSeconds: 180
 
 tls:
   # A secret with tls.key, tls.crt and ca.crt, as cert-manager writes it. It enables TLS for clients on port 2281.
-  # The certificate needs the names *.NAME-servers.NAMESPACE.svc.CLUSTER_DOMAIN and those that clients use.
+  # Servers accept the clients of its CA. The certificate needs the names *.NAME-servers.NAMESPACE.svc.CLUSTER_DOMAIN and those that clients use.
   secretName: ""
   # Whether clients need a certificate: need, want or none.
   clientAuth: need
   # Keeps port 2181 open next to it.
   plainClientPort: false
-  # Servers use the certificate with each other too. docs/operate/kubernetes.md has the steps to change this without a stop.
+  # Servers use TLS with each other too. docs/operate/kubernetes.md has the steps to change this without a stop.
   betweenServers: true
+  # For that, a second such secret, with the name *.NAME-servers.NAMESPACE.svc.CLUSTER_DOMAIN. Whoever has a certificate of
+  # its CA can connect as a server, so that CA must issue nothing else.
+  peerSecretName: ""
+  # For an ensemble whose servers have used the first secret with each other: upgrade with trust, then use, then "".
+  peerCaChange: ""
 
 operators:
   # The identities that may back up, restore, end sessions and move the leader, such as x509:CN=ops.
@@ -77,7 +82,7 @@ operators:
     secretName: ""
     key: password
 
-# Grants subtrees to identities; see docs/operate/tenants.md. The servers follow changes of the secret without a restart.
+# Grants subtrees to identities; see docs/reference/access-rules.md. The servers follow changes of the secret without a restart.
 # Enforced rules need networkPolicy or tls.betweenServers.
 accessRules:
   # A secret with the file of rules.

@@ -75,13 +75,22 @@ ssl.trustStore.location=/tls/ca.crt
 ssl.trustStore.type=PEM
 ssl.clientAuth={{ .Values.tls.clientAuth }}
 client.certReload=true
+{{- if eq .Values.tls.secretName (toString .Values.tls.peerSecretName) }}
+{{- fail "tls.peerSecretName must name another secret than tls.secretName, from a CA that issues no certificates to clients." }}
+{{- end }}
 {{- if .Values.tls.betweenServers }}
+{{- if not .Values.tls.peerSecretName }}
+{{- fail "Set tls.peerSecretName to a certificate of a separate CA; otherwise a client could connect as a server. If the ensemble already runs with TLS between its servers, also set tls.peerCaChange=trust, and follow docs/operate/kubernetes.md#leave-a-shared-ca." }}
+{{- end }}
 sslQuorum=true
-ssl.quorum.keyStore.location=/conf/keys.pem
-ssl.quorum.trustStore.location=/tls/ca.crt
-ssl.quorum.trustStore.type=PEM
+{{- end }}
+{{- if .Values.tls.peerSecretName }}
+ssl.quorum.keyStore.location=/conf/peer-keys.pem
+ssl.quorum.trustStore.location=/conf/peer-ca.pem
 sslQuorumReloadCertFiles=true
 {{- end }}
+{{- else if .Values.tls.peerSecretName }}
+{{- fail "tls.peerSecretName needs tls.secretName." }}
 {{- end }}
 {{- with .Values.operators.identities }}
 paddock.operators={{ join ", " . }}

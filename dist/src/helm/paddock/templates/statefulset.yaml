@@ -40,6 +40,7 @@ spec:
       shareProcessNamespace: true
       {{- $stopSeconds := add (int .Values.stopWaitSeconds) 60 }}
       # A rollout deletes a pod although another one is down. Its server then keeps the quorum until that one is back.
+      # A stop that hangs ends by itself, and the watchdog in the start script kills a frozen server.
       terminationGracePeriodSeconds: {{ if .Values.stopWaitSeconds }}{{ max $stopSeconds 2592000 }}{{ else }}{{ $stopSeconds }}{{ end }}
       securityContext:
         {{- if .Values.platformAssignsIds }}
@@ -122,6 +123,10 @@ spec:
             - name: CHART_CONFIG
               value: |
                 {{- include "paddock.zooCfg" . | replace "$" "$$" | nindent 16 }}
+            {{- with .Values.tls.peerCaChange }}
+            - name: PEER_CA_CHANGE
+              value: {{ . | quote }}
+            {{- end }}
             {{- $shell := include "paddock.shellEnv" . | fromYaml }}
             {{- range .Values.extraEnv }}
             {{- $shell = omit $shell .name }}
@@ -199,6 +204,10 @@ spec:
             - name: tls
               mountPath: /tls
             {{- end }}
+            {{- if .Values.tls.peerSecretName }}
+            - name: peer-tls
+              mountPath: /peer-tls
+            {{- end }}
             {{- if .Values.operators.superUser.secretName }}
             - name: super-user
               mountPath: /super-user
@@ -228,6 +237,11 @@ spec:
           emptyDir: {}
         {{- with .Values.tls.secretName }}
         - name: tls
+          secret:
+            secretName: {{ . | quote }}
+        {{- end }}
+        {{- with .Values.tls.peerSecretName }}
+        - name: peer-tls
           secret:
             secretName: {{ . | quote }}
         {{- end }}

@@ -51,7 +51,10 @@ final class ChartTest {
             storage.size=10GB                 | storage/size
             config.reconfigEnabled=true       | reconfigEnabled
             operators.identities={admin}      | operators/identities
-            tls.secretName=keys,httpApi.enabled=true | tls.plainClientPort
+            tls.secretName=keys,tls.peerSecretName=peers,httpApi.enabled=true | tls.plainClientPort
+            tls.secretName=keys               | tls.peerCaChange=trust
+            tls.secretName=keys,tls.peerSecretName=keys | another secret
+            tls.peerSecretName=peers          | needs tls.secretName
             disruptionBudget.maxUnavailable=2 | less than half of replicaCount
             """)
     void anInvalidValueIsRefusedByName(String value, String message) throws Exception {
@@ -67,7 +70,7 @@ final class ChartTest {
                 "--set=storage.logVolume.enabled=true,storage.className=fast,backups.enabled=true,backups.existingClaim=shared",
                 "--set=metrics.podMonitor.enabled=true,spread.zones=required,spread.nodes=required",
                 "--set=accessRules.secretName=tenants",
-                "--set=tls.secretName=keys,podSecurityContext.runAsUser=null",
+                "--set=tls.secretName=keys,tls.peerSecretName=peers,podSecurityContext.runAsUser=null",
                 "--set-json=config={\"jute.maxbuffer\": 4000000}"));
 
         assertThat(objects.lines().map(String::strip))
@@ -100,7 +103,8 @@ final class ChartTest {
 
     @Test
     void aPodThatTheQuorumNeedsIsNotKilledUnlessItFailsAProbe() throws Exception {
-        String servers = Programs.run(template("--set=tls.secretName=keys", "--show-only=templates/statefulset.yaml"));
+        String servers = Programs.run(template(
+                "--set=tls.secretName=keys,tls.peerSecretName=peers", "--show-only=templates/statefulset.yaml"));
 
         assertThat(servers.lines().map(String::strip))
                 .contains("paddock.stopKeepsQuorum=true", "terminationGracePeriodSeconds: 2592000")

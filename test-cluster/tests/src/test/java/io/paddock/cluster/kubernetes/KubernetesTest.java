@@ -30,6 +30,12 @@ final class KubernetesTest {
         run(Scenarios.class, folder, "");
     }
 
+    @Test
+    void theServersLeaveASharedCaWithoutLosingTheQuorum(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
+            throws Exception {
+        run(Scenarios.class, folder, "ca");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"default", "tls", "certificate", "plain"})
     void theDailyCommandsWorkWithTheseValues(String values, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)

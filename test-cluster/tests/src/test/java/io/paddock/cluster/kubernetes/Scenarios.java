@@ -18,17 +18,27 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * The program that takes the chart through its life while a client writes, and prints a line for each scenario. It
- * must run in its own namespaces for network, mounts and processes. Its argument is a folder for all files.
+ * must run in its own namespaces for network, mounts and processes. Its arguments are a folder for all files, and
+ * {@code ca} for only the change of the CA.
  */
 final class Scenarios {
     private static final String NAMESPACE = "chart";
     private static final String LINE = "%-62s %7s %7s %14s%n";
     private static final String VALUES = """
-            tls: {secretName: tls, plainClientPort: true}
+            tls: {secretName: tls, peerSecretName: peer-tls, plainClientPort: true}
             operators: {identities: ["x509:CN=first"], superUser: {secretName: super-user}}
             backups: {enabled: true}
             config: {maxSessionTimeout: 120000}
             jvmOptions: ["-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=5", "-XX:+UseSerialGC", "-Dio.netty.jfr.enabled=false"]
+            """;
+
+    private static final String SHARED_CA = """
+            tls: {peerSecretName: "", betweenServers: false}
+            config:
+              sslQuorum: true
+              ssl.quorum.keyStore.location: /conf/keys.pem
+              ssl.quorum.trustStore.location: /tls/ca.crt
+              ssl.quorum.trustStore.type: PEM
             """;
 
     private final Path folder;
@@ -61,8 +71,12 @@ final class Scenarios {
                             + ", PodSecurity restricted. The chart runs with TLS between its servers.");
             System.out.printf(LINE, "scenario", "time", "writes", "longest pause");
             Scenarios scenarios = new Scenarios(folder, api, kubelet);
-            scenarios.runChart();
-            scenarios.runExample();
+            if (arguments[1].equals("ca")) {
+                scenarios.leaveSharedCa();
+            } else {
+                scenarios.runChart();
+                scenarios.runExample();
+            }
             System.out.println("No acknowledged write was lost, no session expired, and no container failed.");
         }
     }
@@ -109,6 +123,34 @@ final class Scenarios {
                         == release.addresses().size());
         kubelet.killAll();
         release.await("the pods are gone", () -> release.addresses().isEmpty());
+    }
+
+    /** It begins as chart 0.7.0 has configured its servers. */
+    private void leaveSharedCa() throws IOException, InterruptedException, GeneralSecurityException, KeeperException {
+        release = new Release(api, kubelet, NAMESPACE);
+        Secrets secrets = new Secrets(release, NAMESPACE, folder.resolve("secrets"));
+        Path values = Files.writeString(folder.resolve("values.yaml"), VALUES);
+        Path shared = Files.writeString(folder.resolve("shared.yaml"), SHARED_CA);
+        begin(
+                "first start with one CA",
+                () -> release.run(
+                        "helm", "install", Release.NAME, chart(), "--values=" + values, "--values=" + shared));
+        assertThat(secrets.trustedAtPeerPortOf(release.addresses().get("paddock-0")))
+                .containsExactlyInAnyOrder("CN=first", "CN=renewed");
+
+        for (String step : List.of("trust", "use", "")) {
+            String change = "--set=tls.peerCaChange=" + step;
+            scenario(
+                    change,
+                    () -> replaceAll(
+                            3,
+                            () -> release.run("helm", "upgrade", Release.NAME, chart(), "--values=" + values, change)));
+        }
+
+        for (String address : release.addresses().values()) {
+            assertThat(secrets.trustedAtPeerPortOf(address)).containsExactly("CN=peer");
+        }
+        writer.close();
     }
 
     private void runExample() throws IOException, InterruptedException, GeneralSecurityException, KeeperException {

@@ -2,6 +2,7 @@ package io.paddock.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.tls.Certificates;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
@@ -25,25 +26,27 @@ final class Secrets {
     private final Path folder;
     private final Certificates certificates;
 
-    /** Creates the secrets {@code tls} and {@code super-user}. */
+    /** Creates the secrets {@code tls}, {@code peer-tls} and {@code super-user}. */
     Secrets(Release release, String namespace, Path folder)
             throws IOException, InterruptedException, GeneralSecurityException {
         this.release = release;
         this.folder = Files.createDirectories(folder);
         this.certificates = new Certificates(folder);
-        for (String owner : OWNERS) {
+        for (String owner : List.of("first", "renewed", "peer")) {
             certificates.makeFor(owner, "CN=" + owner, "*.paddock-servers." + namespace + ".svc.cluster.local");
         }
-        store("first");
+        store("tls", "first", OWNERS);
+        store("peer-tls", "peer", List.of("peer"));
         release.run("kubectl", "create", "secret", "generic", "super-user", "--from-literal=password=" + PASSWORD);
     }
 
     /** Replaces the certificate in the secret. */
     void renew() throws IOException, InterruptedException, GeneralSecurityException {
-        store("renewed");
+        store("tls", "renewed", OWNERS);
     }
 
-    private void store(String owner) throws IOException, InterruptedException, GeneralSecurityException {
+    private void store(String name, String owner, List<String> trusted)
+            throws IOException, InterruptedException, GeneralSecurityException {
         String pem = Files.readString(certificates.keys(owner, "pem"));
         int certificate = pem.indexOf("-----BEGIN CERTIFICATE");
         ObjectNode secret = new ObjectMapper()
@@ -51,11 +54,11 @@ final class Secrets {
                 .put("apiVersion", "v1")
                 .put("kind", "Secret")
                 .put("type", "kubernetes.io/tls");
-        secret.putObject("metadata").put("name", "tls");
+        secret.putObject("metadata").put("name", name);
         secret.putObject("stringData")
                 .put("tls.key", pem.substring(0, certificate))
                 .put("tls.crt", pem.substring(certificate))
-                .put("ca.crt", Files.readString(certificates.trust("pem", OWNERS)));
+                .put("ca.crt", Files.readString(certificates.trust("pem", trusted)));
         Path file = Files.writeString(folder.resolve("secret.json"), secret.toString());
         release.run("kubectl", "apply", "--validate=false", "--filename=" + file);
     }
@@ -69,6 +72,18 @@ final class Secrets {
         } catch (IOException | GeneralSecurityException failed) {
             throw new IllegalStateException(failed);
         }
+    }
+
+    /** Returns the subjects of the CAs whose certificates the peer port of a pod accepts. */
+    List<String> trustedAtPeerPortOf(String address) throws IOException, InterruptedException {
+        return ChildCommand.run(List.of("bash", "-c", "openssl s_client -connect \"$0\":3888 </dev/null", address))
+                .output()
+                .lines()
+                .dropWhile(line -> !line.startsWith("Acceptable client certificate CA names"))
+                .skip(1)
+                .takeWhile(line -> line.startsWith("CN"))
+                .map(line -> line.replace(" ", ""))
+                .toList();
     }
 
     /** Checks that the password in the secret is that of the super user, and that other clients are no operators. */
