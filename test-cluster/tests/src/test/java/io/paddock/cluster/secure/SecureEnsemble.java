@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 final class SecureEnsemble implements AutoCloseable {
     static final String SHELL = "paddock shell --connect-timeout 120000 ";
     static final String OPERATOR = SHELL + "--profile ensemble/clients/operator/operator.profile ";
-    static final String START = "paddock server --daemon /etc/paddock/zoo.cfg";
+    static final String START = "PADDOCK_LOG_DIR=$HOME/logs paddock server --daemon /etc/paddock/zoo.cfg";
 
     /** Creates a znode. It takes the name of the client, and the path. */
     static final String KAZOO = """
@@ -41,6 +41,7 @@ final class SecureEnsemble implements AutoCloseable {
     private final List<Machine> machines = new ArrayList<>();
 
     private Map<String, String> variables = Map.of();
+    private Path installation = Path.of("");
 
     /** Apart from copying and starting, the operator and the tenant {@code shop} run four commands. */
     void goFromNothingToTheFirstWrite(Path directory) throws IOException, InterruptedException {
@@ -48,8 +49,9 @@ final class SecureEnsemble implements AutoCloseable {
                 "root with namespaces",
                 Stream.concat(Machine.ISOLATED.stream(), Stream.of("ip", "-V")).toList());
         Clients.require("kazoo", List.of("/usr/bin/python3", "-c", "import kazoo"));
+        installation = ReleasedBuild.unpack(directory);
         variables = Map.of(
-                "PATH", ReleasedBuild.unpack(directory).resolve("bin") + ":/usr/sbin:/usr/bin:/sbin:/bin",
+                "PATH", installation.resolve("bin") + ":/usr/sbin:/usr/bin:/sbin:/bin",
                 "JAVA_HOME", System.getProperty("java.home"),
                 "PADDOCK_HEAP", "128m",
                 "SERVER_JVMFLAGS", "-XX:TieredStopAtLevel=1",
@@ -88,6 +90,11 @@ final class SecureEnsemble implements AutoCloseable {
     static String as(String client) {
         String files = "ensemble/clients/" + client;
         return "curl --silent --cacert " + files + "/server-ca.pem --cert " + files + "/client.pem ";
+    }
+
+    /** Returns the directory in which Paddock is installed, for all machines. */
+    Path installation() {
+        return installation;
     }
 
     Machine desk() {
