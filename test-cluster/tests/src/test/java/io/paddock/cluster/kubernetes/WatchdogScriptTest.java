@@ -27,7 +27,7 @@ final class WatchdogScriptTest {
     void start() throws Exception {
         Clients.require("curl", List.of("curl", "--version"));
         server = new ProcessBuilder("cat").start();
-        port = new ServerSocket(0, 100, InetAddress.getByName("127.0.0.1"));
+        port = new ServerSocket(0, 100, InetAddress.ofLiteral("127.0.0.1"));
     }
 
     @AfterEach
