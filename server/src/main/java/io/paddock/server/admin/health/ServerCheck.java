@@ -36,6 +36,7 @@ final class ServerCheck {
     /** The refusals that are limits of the server, with what they limit. */
     private static final Map<Refusal, String> LIMITS = new EnumMap<>(Map.of(
             Refusal.CONNECTIONS_OF_ADDRESS, "connections from one address",
+            Refusal.LEASES_OF_ADDRESS, "leases of one address",
             Refusal.CONNECTIONS, "connections",
             Refusal.SESSIONS, "memory for sessions",
             Refusal.CONNECTION_RATE, "new connections per second",
