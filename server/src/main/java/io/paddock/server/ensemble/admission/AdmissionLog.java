@@ -94,7 +94,7 @@ final class AdmissionLog {
         if (facts.hasMoved() && after.waitsForPeers() && facts.nowMs() - phaseSinceMs >= QUIET_MS && !hasWarnedOfMove) {
             hasWarnedOfMove = true;
             LOG.warn(
-                    "this server has a new address, and waits until all other voters have confirmed it; see docs/operate/change-addresses.md");
+                    "this server has a new address, and waits until all other voters have confirmed it; see docs/operate/change.md#move-one-server");
         }
         long own = ServerReport.of(after, facts).clusterId();
         for (int peer : step.foreign()) {

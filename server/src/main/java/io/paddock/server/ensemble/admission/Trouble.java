@@ -10,7 +10,7 @@ public final class Trouble {
     private static final String MOVED = "has a new address, and waits for the other voters to confirm it";
 
     private static final String MOVED_REMEDY =
-            "Start the other voters, or correct its `server.N` line. See docs/operate/change-addresses.md.";
+            "Start the other voters, or correct its `server.N` line. See docs/operate/change.md#move-one-server.";
     private static final String REMEDY =
             "Start all voters, and save a backup while you can. If this lasts, follow docs/operate/runbooks/corrupt-files.md.";
 

@@ -32,7 +32,7 @@ final class TlsRefusals {
             loggedNanos = nowNanos;
             LOG.warn(
                     "the TLS handshake of the server at {} failed: {}"
-                            + "; check the certificates, and see docs/operate/tls-between-servers.md",
+                            + "; check the certificates, and see docs/operate/between-servers.md",
                     address,
                     Printable.of(reason));
         }

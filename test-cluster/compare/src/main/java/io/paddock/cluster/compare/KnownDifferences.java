@@ -23,7 +23,7 @@ public final class KnownDifferences {
 
             **Deleted data stays on disk**, and [operators](permissions.md#operators) can read it \
             through the client port for 24 hours. ZooKeeper keeps it in its logs, but serves none. \
-            [Shorten that time](../operate/past.md#retention), or [purge it](../operate/purge.md).
+            [Shorten that time](../operate/past.md#retention), or [purge it](../operate/past.md#purge-deleted-data).
             """;
 
     private static final String MISSING = """
@@ -53,7 +53,7 @@ public final class KnownDifferences {
 
             ## ZooKeeper 3.10
 
-            Tests cover the client of 3.10.0, its [`server.N` lines](server-lines.md#client-ports), and a migration from it and back. These differences come on top of the others:
+            Tests cover the client of 3.10.0, its [`server.N` lines](../operate/ensembles.md#client-ports), and a migration from it and back. These differences come on top of the others:
 
             | ZooKeeper 3.10 | Paddock |
             |---|---|
