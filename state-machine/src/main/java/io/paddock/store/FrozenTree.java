@@ -89,6 +89,13 @@ public interface FrozenTree extends AutoCloseable {
         read(after, (path, znode, data) -> taker.take(path, znode.acl()));
     }
 
+    /**
+     * Lets {@link StateStore#rewrite} take precedence over this tree.
+     *
+     * @param closing runs before a rewrite, and closes this tree
+     */
+    default void yieldToRewrites(Runnable closing) {}
+
     /** Releases the records. A second call has no effect. */
     @Override
     void close();

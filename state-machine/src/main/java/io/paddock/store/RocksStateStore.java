@@ -1,5 +1,6 @@
 package io.paddock.store;
 
+import java.util.Map;
 import io.paddock.session.Session;
 import io.paddock.store.PendingZnode.Prior;
 import io.paddock.tree.Bytes;
@@ -42,6 +43,10 @@ final class RocksStateStore implements Disk {
     private volatile WriteDelay writeDelay;
     private final CloseGuard guard;
     private final Set<RocksFrozenTree> frozen = ConcurrentHashMap.newKeySet();
+
+/** The frozen trees that yield to a rewrite, each with the task that closes it. */
+private final Map<RocksFrozenTree, Runnable> yielding = new ConcurrentHashMap<>();
+
     private final IntegrityChecker checker;
 
     private RocksStateStore(Path directory, RocksOptions options, RocksDB database) throws RocksDBException {
@@ -496,9 +501,16 @@ final class RocksStateStore implements Disk {
             }
 
             @Override
-            public void close() {
-                // Closing the store has released it already.
-                if (frozen.remove(tree)) {
+            public void yieldToRewrites(Runnable closing) {
+ yielding.put(tree, closing);
+ }
+
+ @Override
+ public void close() {
+ // Closing the store has released it already.
+ boolean wasOpen = frozen.remove(tree);
+ yielding.remove(tree);
+ if (wasOpen) {
                     guard.use("close a frozen tree", () -> {
                         tree.release();
                         return null;
@@ -519,9 +531,10 @@ final class RocksStateStore implements Disk {
 
     @Override
     public boolean rewrite() {
-        if (!frozen.isEmpty() || checker.holdsSnapshot()) {
-            return false;
-        }
+        if (!yielding.keySet().containsAll(frozen) || checker.holdsSnapshot()) {
+ return false;
+ }
+ List.copyOf(yielding.values()).forEach(Runnable::run);
         return guard.use("rewrite the tables", () -> {
             options.setUrgent(true);
             try {

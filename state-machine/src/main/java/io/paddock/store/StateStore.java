@@ -250,7 +250,7 @@ public interface StateStore extends AutoCloseable {
 
     /**
      * Rewrites all tables without deleted and replaced records, which needs room for a second store. Returns false instead
-     * while a frozen tree or a check still reads such records. Not for the apply thread.
+     * while a check or a frozen tree still reads such records, unless the tree yields. Not for the apply thread.
      */
     boolean rewrite();
 

@@ -1,5 +1,7 @@
 package io.paddock.server.admin;
 
+import io.paddock.server.request.subtree.ReadingException;
+import io.paddock.server.request.subtree.SubtreePages;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
@@ -110,6 +112,7 @@ public final class OperatorServices implements AutoCloseable {
     private final Backups backups;
     private final BackupReading snapshots;
     private final Subtrees subtrees;
+private final SubtreePages subtreePages;
     private final PastReadings past;
     private final DiskGuard disks;
     private final OperatorRights rights;
@@ -120,7 +123,10 @@ public final class OperatorServices implements AutoCloseable {
 
     /** Loads the client limits, which must not wait for the requests of a flooding client. */
     private final ExecutorService limits;
-    /** Exists once this server can ask the other members. */
+    /** Reads the pages of subtrees. One thread leaves the other cores to writes, and the connections take turns. */
+private final ExecutorService paging;
+
+/** Exists once this server can ask the other members. */
     private volatile Optional<Overview> overview = Optional.empty();
 
     /** Checks the health, which waits for other servers. */
@@ -185,13 +191,15 @@ public final class OperatorServices implements AutoCloseable {
                 new ThreadPoolExecutor.DiscardPolicy());
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
         this.measuring = OnDemandThreads.atMost(1, new NamedThreads("statistics", fatal));
-        this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
+        this.paging = OnDemandThreads.atMost(1, new NamedThreads("subtrees", fatal));
+this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
         OwnWrites writes = new OwnWrites(replication.batcher(), new Owner(id, 0));
         this.limiting = new LimitChanges(published, writes, limits);
         this.tenants = new Tenants(config, published, rules, writes, limiting::remove, audit);
         this.rights = new OperatorRights(config.operators(), published, rules, scans);
         this.subtrees = new Subtrees(published, rules::of, System::nanoTime);
-        this.snapshots = new BackupReading(
+        this.subtreePages = new SubtreePages(subtrees);
+this.snapshots = new BackupReading(
                 () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
         this.backups = Backups.schedule(
                 config.backups(),
@@ -245,7 +253,7 @@ public final class OperatorServices implements AutoCloseable {
 
     /** Discards the backups, uploads and readings that no client uses any more. The thread for requests on reserved paths. */
     public void discardUnused() {
-        subtrees.endOverdue();
+        subtreePages.endOverdue();
         snapshots.closeIdle();
         if (disks.purge().isDue()) {
             snapshots.closeUnnamed();
@@ -270,7 +278,7 @@ public final class OperatorServices implements AutoCloseable {
         return new Operations(
                 rights::check,
                 settings,
-                new Operations.Threads(threads.worker(), monitoring),
+                new Operations.Threads(threads.worker(), monitoring, paging),
                 handlers(settings, ensemble, changes),
                 audit);
     }
@@ -332,7 +340,8 @@ public final class OperatorServices implements AutoCloseable {
                         children.read(wanted.argument(), sender.identities(), rules.of(sender.identities()));
             case KINDS ->
                 (wanted, sender) -> new ZnodeKinds(published::znode).read(wanted.argument(), sender.identities());
-            case CHANGES ->
+            case SUBTREE -> (wanted, sender) -> readSubtree(wanted.argument(), sender);
+case CHANGES ->
                 (wanted, sender) -> changes.map(feed -> new ChangeReading(feed, published::zxid)
                                 .read(wanted.argument(), sender.identities(), rules.of(sender.identities())))
                         .orElse(Answer.of(ErrorCode.NO_NODE));
@@ -346,6 +355,14 @@ public final class OperatorServices implements AutoCloseable {
                 (sender.isTrusted() || !published.znode(ZnodePath.CLIENT_LIMITS).exists())
                         && !(published.znode(ZnodePath.RULES).exists() && OperatorPaths.deletesRules(deletion));
         return isAllowed ? new Write(deletion, sender.identities()) : Answer.of(ErrorCode.NO_AUTH);
+    }
+
+    private Answer readSubtree(String argument, Sender sender) {
+        try {
+            return new Answer(ErrorCode.OK, subtreePages.read(argument, sender.session(), sender.identities()));
+        } catch (ReadingException failed) {
+            return Answer.of(failed.error());
+        }
     }
 
     private Answer readBackup(String argument, Sender sender) {
@@ -451,12 +468,13 @@ public final class OperatorServices implements AutoCloseable {
         monitoring.shutdownNow();
         measuring.shutdownNow();
         limits.shutdownNow();
+paging.shutdownNow();
         backups.close();
         past.close();
         disks.close();
         try {
             // A check of the health reads the state of Raft and the store, which close next.
-            for (ExecutorService threads : List.of(restores, monitoring, measuring, limits)) {
+            for (ExecutorService threads : List.of(restores, monitoring, measuring, limits, paging)) {
                 var _ = threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
             }
         } catch (InterruptedException interrupted) {

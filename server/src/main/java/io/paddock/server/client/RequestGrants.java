@@ -145,7 +145,8 @@ record RequestGrants(ClientAccess access) {
             return true;
         }
         return switch (request) {
-            case LAST_RESTORE, SERVERS, HEALTH, TOP -> access.permitsAnything();
+            // A reading checks the grants for each of its znodes.
+case LAST_RESTORE, SERVERS, HEALTH, TOP, SUBTREE -> access.permitsAnything();
             case CHILDREN -> access.permitsChildrenOf(pathIn(argument));
             case CHANGES -> permitsSubtree(pathIn(argument));
             case KINDS -> List.of(argument.split("//", -1)).stream().allMatch(path -> permitsStatOf("/" + path));

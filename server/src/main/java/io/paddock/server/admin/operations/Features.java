@@ -1,5 +1,7 @@
 package io.paddock.server.admin.operations;
 
+import io.paddock.server.request.subtree.SubtreeReading;
+import io.paddock.subtree.SubtreeRequest;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.ProductVersion;
@@ -51,7 +53,8 @@ public final class Features {
         features.put("release", ProductVersion.release());
         features.put("sequence.raise", "true");
         features.put("server.id", String.valueOf(id));
-        features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));
+        features.put(SubtreeRequest.FEATURE, String.valueOf(SubtreeReading.PAGE_BYTES));
+features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));
         features.put("znode.kinds", String.valueOf(ZnodeKinds.PATHS_MAX));
         return features;
     }

@@ -38,8 +38,9 @@ public final class Operations implements OperatorActions {
      *
      * @param worker has one thread
      * @param health checks the health, which must not wait behind a request that waits for a disk
-     */
-    public record Threads(Executor worker, Executor health) {}
+ * @param subtrees reads subtrees, which any client may keep busy
+ */
+public record Threads(Executor worker, Executor health, Executor subtrees) {}
 
     /** Runs one kind of request. */
     @FunctionalInterface
@@ -56,6 +57,7 @@ public final class Operations implements OperatorActions {
     private final OperatorSettings settings;
     private final Executor worker;
     private final Executor health;
+private final Executor subtrees;
     private final Function<ReservedRequest, Handler> handlers;
     private final AuditLog audit;
     private final OptionalWork answering = new OptionalWork("answer a request on a reserved path");
@@ -73,6 +75,7 @@ public final class Operations implements OperatorActions {
         this.settings = settings;
         this.worker = threads.worker();
         this.health = threads.health();
+this.subtrees = threads.subtrees();
         this.handlers = handlers;
         this.audit = audit;
     }
@@ -94,8 +97,12 @@ public final class Operations implements OperatorActions {
         } else if (DEPEND_ON_RIGHTS.contains(wanted.request())) {
             rights.accept(identities, sender -> worker.execute(() -> then.accept(run(wanted, sender))));
         } else {
-            Executor thread = wanted.request() == ReservedRequest.HEALTH ? health : worker;
-            thread.execute(() -> then.accept(run(wanted, Sender.of(identities, Rights.NONE))));
+            Executor thread = switch (wanted.request()) {
+case HEALTH -> health;
+case SUBTREE -> subtrees;
+default -> worker;
+};
+            thread.execute(() -> then.accept(run(wanted, Sender.of(identities, Rights.NONE).in(session))));
         }
     }
 
@@ -142,8 +149,7 @@ public final class Operations implements OperatorActions {
                     HEALTH,
                     TOP,
                     CHILDREN,
-                    KINDS,
-                    PAST,
+                    KINDS, SUBTREE, PAST,
                     PURGE,
                     PURGE_STATUS,
                     CHANGES,

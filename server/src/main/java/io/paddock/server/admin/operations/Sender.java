@@ -11,8 +11,15 @@ import java.util.Optional;
  * The client that has sent a request, and whether it is an operator.
  *
  * @param grant present if that depends on the ACLs in the tree, which may change
+ * @param session its session, for a request that depends on no rights; otherwise 0
  */
-public record Sender(List<Identity> identities, Rights rights, Optional<Grant> grant) {
+public record Sender(List<Identity> identities, Rights rights, Optional<Grant> grant, long session) {
+
+    /** Creates a client whose session does not matter. */
+    public Sender(List<Identity> identities, Rights rights, Optional<Grant> grant) {
+        this(identities, rights, grant, 0);
+    }
+
 
     /** The reason for which a client is an operator, with its name in the audit log. */
     public enum Rights {
@@ -40,7 +47,11 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
         return new Sender(identities, rights, Optional.empty());
     }
 
-    /** Returns whether the client is an operator. */
+    Sender in(long ownSession) {
+return new Sender(identities, rights, grant, ownSession);
+}
+
+/** Returns whether the client is an operator. */
     public boolean isOperator() {
         return rights != Rights.NONE;
     }

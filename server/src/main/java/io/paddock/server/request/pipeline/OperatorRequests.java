@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Runs a reconfig or a request on a reserved path, after the state machine has checked the client's rights. The
- * connection takes no later request until the reply. Immutable.
+ * Runs a reconfig or a request on a reserved path, once its turn has come. A read gets its turn in the queue of its
+ * connection, and any other request by passing the log. The connection takes no later request until the reply. Immutable.
  */
 final class OperatorRequests {
 
@@ -56,6 +56,16 @@ final class OperatorRequests {
                     .change(reconfig, request.identities(), last -> loop.execute(() -> endReconfig(request, last)));
             return;
         }
+        operate(request, () -> {});
+    }
+
+    /**
+     * Starts a request on a reserved path. The caller holds the publish lock.
+     *
+     * @param done runs in the event loop once the reply is in the outbox, or the write on its way
+     */
+    void operate(PendingRequest request, Runnable done) {
+        Executor loop = client.loop();
         Call.Operate operate = (Call.Operate) request.call();
         // The request keeps its memory, because its data may still go through the log.
         PendingRequest operation = request.withCall(operate);
@@ -65,7 +75,7 @@ final class OperatorRequests {
                         operate,
                         client.sessionId(),
                         request.identities(),
-                        next -> loop.execute(() -> endOperation(operation, next)));
+                        next -> loop.execute(() -> endOperation(operation, next, done)));
     }
 
     /** Sends the final write of a reconfig through the log. Only for the event loop. */
@@ -79,8 +89,8 @@ final class OperatorRequests {
     }
 
     /** Continues a request on a reserved path. Only for the event loop. */
-    private void endOperation(PendingRequest operation, OperatorActions.Next next) {
-        if (next instanceof OperatorActions.Write write) {
+    private void endOperation(PendingRequest operation, OperatorActions.Next next, Runnable done) {
+ if (next instanceof OperatorActions.Write write) {
             PendingRequest admitted = new PendingRequest(
                     client,
                     operation.xid(),
@@ -93,8 +103,9 @@ final class OperatorRequests {
         } else {
             reply(operation, (OperatorActions.Answer) next);
         }
-        link.opened();
-        link.flush();
+        done.run();
+link.opened();
+link.flush();
     }
 
     private void reply(PendingRequest operation, OperatorActions.Answer answer) {

@@ -96,7 +96,8 @@ public final class RequestPipeline implements ConnectedClient {
                 new RequestQueue.Parts(parts.state(), parts.loader(), parts.budget()),
                 new ClientReads(this, parts.state(), parts.features(), parts.statistics()),
                 link,
-                this::look,
+(read, done) -> operatorRequests().operate(read, done),
+this::look,
                 this::abandon);
         this.lasting = new RetainedMemory(parts.state(), parts.budget(), parts.statistics(), this);
         this.longReplies = parts.longReplies().new OfConnection();
@@ -500,7 +501,7 @@ public final class RequestPipeline implements ConnectedClient {
             return;
         }
         if (outcome.error() == ErrorCode.OK && OperatorRequests.isOne(write)) {
-            new OperatorRequests(parts, this, link, this::take, this::isClosed).begin(write);
+            operatorRequests().begin(write);
             return;
         }
         answer(write, outcome.zxid(), WriteReplies.frame(write, outcome));
@@ -511,6 +512,10 @@ public final class RequestPipeline implements ConnectedClient {
         } else if (outcome.error() == ErrorCode.SYSTEM_ERROR && write.call().equals(RecipeRequests.REJECTED)) {
             abandon("this server has no memory or disk space for its znode");
         }
+    }
+
+    private OperatorRequests operatorRequests() {
+        return new OperatorRequests(parts, this, link, this::take, this::isClosed);
     }
 
     /** Requests that follow the close get no reply. Neither does the close, if an earlier request got none. */

@@ -1,5 +1,7 @@
 package io.paddock.server.request.pipeline;
 
+import io.paddock.server.request.wire.Call;
+import java.util.function.BiConsumer;
 import io.paddock.budget.HeldMemory;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.request.PendingRequest;
@@ -48,13 +50,17 @@ final class RequestQueue {
 
     private static final int AHEAD_MAX = 32;
 
+/** The memory for a page of znodes at a reserved path. */
+private static final int PAGE_BYTES = 512 << 10;
+
     /** A load may bring this much of ACLs and names without reserved memory. */
     private static final int UNRESERVED_BYTES_MAX = 2 << 20;
 
     private final Parts parts;
     private final ClientReads reads;
     private final ClientLink link;
-    private final Runnable onAnswered;
+    private final BiConsumer<PendingRequest, Runnable> operations;
+private final Runnable onAnswered;
     private final Consumer<String> onFailure;
     private final Deque<PendingRequest> queue = new ArrayDeque<>();
 
@@ -81,10 +87,12 @@ final class RequestQueue {
     record Parts(PublishedState state, RecordLoader loader, MemoryBudget budget) {}
 
     /**
+     * @param operations begins a read at a reserved path, and runs the task once that has its reply
      * @param onAnswered runs, with the lock held, after reads were answered that had waited for the disk or for memory
      * @param onFailure closes this queue and the connection, for a reason
      */
-    RequestQueue(Parts parts, ClientReads reads, ClientLink link, Runnable onAnswered, Consumer<String> onFailure) {
+    RequestQueue(Parts parts, ClientReads reads, ClientLink link, BiConsumer<PendingRequest, Runnable> operations, Runnable onAnswered, Consumer<String> onFailure) {
+this.operations = operations;
         this.onFailure = onFailure;
         this.onAnswered = onAnswered;
         this.parts = parts;
@@ -165,6 +173,10 @@ final class RequestQueue {
         portionLeft = portion;
         StateStore store = parts.state().store();
         for (PendingRequest head = queue.peek(); portionLeft > 0 && isAnswerable(head); head = queue.peek()) {
+            if (head.call() instanceof Call.Operate operate) {
+beginOperation(head, operate);
+                break;
+            }
             UnloadedRecords missing = reads.answer(link.renewed(head), store.view(), OptionalLong.empty());
             if (missing.isAwaitingTurn()) {
                 portionLeft = 0;
@@ -176,6 +188,17 @@ final class RequestQueue {
             }
         }
         return portion - portionLeft;
+    }
+
+    /** A read at a reserved path leaves the queue before its reply, because the connection takes no later request until then. */
+    private void beginOperation(PendingRequest read, Call.Operate operate) {
+        if (operate.request().readsZnodes() && roomFor(Math.min(PAGE_BYTES, parts.budget().replyBytesMax())) == Room.LATER) {
+            return;
+        }
+        long held = room;
+        room = 0;
+        operations.accept(read, () -> parts.budget().release(held));
+        remove();
     }
 
     /** Called when a reply of this length was added to the outbox. */

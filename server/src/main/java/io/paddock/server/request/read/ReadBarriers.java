@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Lets each sync, and each linearizable read, wait until this server has applied every change that any client saw before it
+ * Lets each sync, each linearizable read and each read about the ensemble wait until this server has applied every change that any client saw before it
  * arrived. One before a write of the same connection is answered with that write at the latest.
  *
  * <p>Guarded by its own lock, which is always taken after the publish lock.
@@ -40,7 +40,9 @@ public final class ReadBarriers {
         if (request.call() instanceof Call.Sync sync) {
             return join(request.withCall(new Call.Sync(sync.path(), false)), readIndex.get(), client);
         }
-        if (isLinearizable && showsTree(request.call())) {
+        // An operator who has changed something at one server expects to find it at the next.
+        boolean isOfEnsemble = request.call() instanceof Call.Operate operate && !operate.isWrite() && !operate.request().readsZnodes();
+        if (isOfEnsemble || (isLinearizable && showsTree(request.call()))) {
             return join(request, readIndex.get(), client);
         }
         return request;
@@ -69,10 +71,8 @@ public final class ReadBarriers {
         return switch (call.kind()) {
             case EXISTS, GET_DATA, GET_CHILDREN, GET_ACL, COUNT_DESCENDANTS, GET_EPHEMERALS, MULTI_READ, QUERIES ->
                 true;
-            case WRITE,
-                    SYNC,
-                    RECONFIG,
-                    OPERATE,
+            case OPERATE -> ((Call.Operate) call).request().readsZnodes();
+case WRITE, SYNC, RECONFIG,
                     WHO_AM_I,
                     CONSTANT,
                     SET_WATCHES,

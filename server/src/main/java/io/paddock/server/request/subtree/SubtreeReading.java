@@ -103,6 +103,15 @@ public final class SubtreeReading implements AutoCloseable {
         walk.returnTo(placeOfLastPage);
     }
 
+    /** Leaves the descendants of a znode out of the next pages, or of none for an empty path. */
+    synchronized void leaveOut(String path) {
+        walk.leaveOut(path);
+    }
+
+    boolean hasEnded() {
+        return endReason.isPresent();
+    }
+
     long heldChars() {
         return heldChars;
     }

@@ -106,6 +106,8 @@ public final class Subtrees {
         synchronized (this) {
             open.put(reading, new Open(reading, new Client(identities, session), now, now));
         }
+        // Otherwise, any client could keep deleted data on the disk.
+        source.tree().yieldToRewrites(() -> reading.end("the server removes deleted data from its disk"));
         endSurplus();
         return reading;
     }

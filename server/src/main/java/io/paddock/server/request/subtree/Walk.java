@@ -48,7 +48,8 @@ final class Walk {
     /** Until the ACL of a parent has denied the client, no ancestor needs to be looked up. */
     private boolean hasDeniedParent;
 
-    private boolean isDone;
+    private String unwanted = "";
+ private boolean isDone;
 
     Walk(FrozenTree tree, Selection selection, List<Identity> identities, ClientAccess access) {
         this.tree = tree;
@@ -75,9 +76,16 @@ final class Walk {
         isDone = false;
     }
 
+    /** Leaves out the descendants of a znode until the next call, or of none for an empty path. */
+    void leaveOut(String path) {
+        unwanted = path;
+        // The walk will not see the ACLs of these znodes, and the client may want their children after all.
+        hasDeniedParent |= !path.isEmpty();
+    }
+
     /** Returns the length of the paths that the walk holds. */
     long heldChars() {
-        return (long) selection.root().length() + selection.afterName().length() + after.length() + listable.length();
+        return (long) selection.root().length() + selection.afterName().length() + after.length() + listable.length() + unwanted.length();
     }
 
     /** Returns the next znodes. Only a page with a single znode exceeds the limit. */
@@ -140,6 +148,9 @@ final class Walk {
 
     /** Returns the highest ancestor whose children the walk leaves out. */
     private Optional<String> closedAncestorOf(String path) {
+        if (!unwanted.isEmpty() && path.length() > unwanted.length() && ZnodePath.isWithin(path, unwanted)) {
+            return Optional.of(unwanted);
+        }
         if (ZnodePath.isChild(path, listable)) {
             return Optional.empty();
         }
@@ -173,7 +184,10 @@ final class Walk {
     private Member member(String path, Znode znode, Supplier<Bytes> data) {
         boolean mayRead = mayRead(znode);
         hasDeniedParent |= !mayRead && znode.stat().numChildren() > 0;
-        boolean isReadable = (access.isUnrestricted() || access.permitsChildrenOf(path)) && mayRead;
+        if (!mayRead) {
+ access.deniedByAcl(Permission.READ, path);
+}
+boolean isReadable = (access.isUnrestricted() || access.permitsChildrenOf(path)) && mayRead;
         Optional<List<AclEntry>> acl = wantsAcls ? aclOf(path, znode) : Optional.empty();
         return new Member(
                 path,

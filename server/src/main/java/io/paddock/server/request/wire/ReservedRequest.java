@@ -32,6 +32,7 @@ public enum ReservedRequest {
     TOP(Verb.GET, "top", Senders.ALL),
     CHILDREN(Verb.GET, "children", Senders.ALL),
     KINDS(Verb.GET, "kinds", Senders.ALL),
+SUBTREE(Verb.GET, "subtree", Senders.ALL),
     CHANGES(Verb.GET, "changes", Senders.ALL),
     DELETE_TREE(Verb.OTHER, "tree", Senders.ALL);
 
@@ -77,6 +78,11 @@ public enum ReservedRequest {
     /** Returns whether its reply has data. */
     public boolean isReading() {
         return verb == Verb.GET;
+    }
+
+    /** Returns whether it stands for ordinary reads of znodes, and is therefore served whenever they are. */
+    public boolean readsZnodes() {
+        return this == CHILDREN || this == KINDS || this == SUBTREE;
     }
 
     /** Returns whether only operators may send it. */

@@ -30,7 +30,7 @@ class OperationsTest {
         return new Operations(
                 (identities, then) -> then.accept(Sender.of(identities, Sender.Rights.LISTED)),
                 new OperatorSettings(List.of(), true, true),
-                new Operations.Threads(worker, Runnable::run),
+                new Operations.Threads(worker, Runnable::run, Runnable::run),
                 request -> handler,
                 AuditLog.off());
     }

@@ -228,7 +228,17 @@ final class SubtreesTest {
         slow.next(1);
         subtrees.endOverdue();
         assertLost(slow, "too slowly");
+        assertThat(subtrees.count()).isZero();
+    }
+
+    @Test
+    void aReadingDoesNotDelayTheRemovalOfDeletedData() throws Exception {
+        createSome();
+        SubtreeReading reading = subtrees.open(Selection.all("/t"), ANN);
+
         assertThat(state.store().rewrite()).isTrue();
+
+        assertLost(reading, "deleted data");
     }
 
     @Test

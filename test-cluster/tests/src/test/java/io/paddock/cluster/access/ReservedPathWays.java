@@ -1,5 +1,7 @@
 package io.paddock.cluster.access;
 
+import io.paddock.subtree.SubtreeRecords;
+import io.paddock.subtree.SubtreePage;
 import static io.paddock.cluster.access.ClientPortWays.NO_DATA;
 import static io.paddock.cluster.access.ClientPortWays.delete;
 import static io.paddock.cluster.access.ClientPortWays.refusedUnless;
@@ -164,7 +166,8 @@ final class ReservedPathWays {
                         Who.OWNERS,
                         (client, server) -> set(client, "sequence" + KAFKA, "1")),
                 way("path KINDS", Who.READERS, (client, server) -> get(client, "kinds" + KAFKA)),
-                way("path CHANGES", Who.READERS, ReservedPathWays::changes),
+                way("path SUBTREE", Who.READERS, ReservedPathWays::subtree),
+way("path CHANGES", Who.READERS, ReservedPathWays::changes),
                 way(
                         "path DELETE_TREE",
                         Who.OWNERS,
@@ -182,6 +185,12 @@ final class ReservedPathWays {
                         Who.NOBODY,
                         (client, server) -> client.multi(
                                 List.of(Op.create(ROOT, NO_DATA, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT)))));
+    }
+
+    /** A znode whose ACL denies the client is in the reply, but without its data. */
+    private static String subtree(ZooKeeper client, GuardedServer server) throws KeeperException, InterruptedException {
+        byte[] page = client.getData(ROOT + "/subtree/sda,9,100000" + KAFKA, false, null);
+        return refusedUnless(SubtreeRecords.decode(SubtreePage.decode(page).records()).getFirst().hasData(), new String(page, ISO_8859_1));
     }
 
     static String get(ZooKeeper client, String request) throws KeeperException, InterruptedException {

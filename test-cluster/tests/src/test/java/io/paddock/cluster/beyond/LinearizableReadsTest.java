@@ -131,7 +131,7 @@ final class LinearizableReadsTest {
 
             assertThat(text)
                     .contains("\nformat=9\nformat.supported=9\nlinearizable.reads=true\nlinearizable.sync=true\n")
-                    .endsWith("\nserver.id=1\nttl=false\nznode.kinds=500\n")
+                    .endsWith("\nserver.id=1\nsubtree.page.bytes=500000\nttl=false\nznode.kinds=500\n")
                     .contains("\nproduct=paddock\nquotas.enforced=false\nrelease=");
             assertThat(client.zookeeper().exists(FEATURES, false).getDataLength())
                     .isEqualTo(text.length());
