@@ -320,7 +320,7 @@ class CopyTest {
         }
     }
 
-    private static boolean isPaddock(ServerUnderTest.Server server) {
+    static boolean isPaddock(ServerUnderTest.Server server) {
         return new ShellUnderTest(Map.of())
                         .run("-s", server.address(), "get", "/zookeeper/paddock")
                         .code()

@@ -55,7 +55,7 @@ class ProvisionTest {
     }
 
     @Test
-    void anExportDuringWritesFailsUnlessItMayBeInconsistent(ServerUnderTest.Server server) throws Exception {
+    void anExportDuringWritesShowsOneMomentOrFailsUnlessItMayBeInconsistent(ServerUnderTest.Server server) throws Exception {
         run("create", "/busy");
         String busy = servers.substring(servers.indexOf('/')) + "/busy";
         AtomicBoolean isOver = new AtomicBoolean();
@@ -68,9 +68,14 @@ class ProvisionTest {
         });
         writing.start();
         try {
-            // Two quick reads may fall between two writes.
             Path file = folder.resolve("busy.yaml");
-            for (int i = 0; i < 100 && run("export", "/", file.toString()).equals(ExitStatus.DONE); i++) {
+            if (CopyTest.isPaddock(server)) {
+                assertThat(run("export", "/", file.toString())).isEqualTo(ExitStatus.DONE);
+                assertThat(transcript.text()).doesNotContain("kept changing");
+                return;
+}
+// Two quick reads may fall between two writes.
+for (int i = 0; i < 100 && run("export", "/", file.toString()).equals(ExitStatus.DONE); i++) {
                 Files.delete(file);
             }
             assertThat(file).doesNotExist();

@@ -7,7 +7,7 @@ import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.dispatch.CommandTable;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.session.SubtreeReader;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import io.paddock.shell.session.WorkingPath;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,8 @@
 package io.paddock.provision.tree;
 
+import java.util.Collection;
+import java.util.TreeMap;
+import java.util.NavigableMap;
 import java.util.List;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
@@ -24,6 +27,13 @@ public record FetchedZnode(String path, Content content, List<ACL> acl, Stat sta
     /** Creates a znode of unknown kind. */
     public FetchedZnode(String path, Content content, List<ACL> acl, Stat stat) {
         this(path, content, acl, stat, ZnodeKind.UNKNOWN);
+    }
+
+    /** Returns znodes by path, in the order of {@link ZnodePaths#ORDER}. */
+    public static NavigableMap<String, FetchedZnode> byPath(Collection<FetchedZnode> znodes) {
+        NavigableMap<String, FetchedZnode> byPath = new TreeMap<>(ZnodePaths.ORDER);
+        znodes.forEach(znode -> byPath.put(znode.path(), znode));
+        return byPath;
     }
 
     /** Returns the same znode with an ACL that allows everything to everybody. */

@@ -35,6 +35,12 @@ public record ZnodeKind(CreateMode mode, long ttlMs, boolean isKnown) {
         return owner == 0 ? PERSISTENT : ofTtl(owner & TTL_MS_MAX);
     }
 
+    /** Like {@link #ofOwner}, for a znode that may be ephemeral. A copy of an ephemeral would be persistent. */
+    public static ZnodeKind ofAnyOwner(long owner) {
+        boolean hasTtl = owner >>> (Long.SIZE - Byte.SIZE) == 0xff;
+        return hasTtl || owner == Long.MIN_VALUE ? ofOwner(owner) : PERSISTENT;
+    }
+
     /** The reverse of {@link #text}. Servers use the same words. */
     public static ZnodeKind parse(String text) {
         if (text.startsWith(TTL)) {

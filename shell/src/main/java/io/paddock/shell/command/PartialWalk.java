@@ -4,7 +4,7 @@ import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.SubtreeReader;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -32,22 +32,12 @@ public final class PartialWalk {
     /** Returns the readable znodes by path. Fails if the root is missing or closed. */
     public NavigableMap<String, FetchedZnode> read(String root, Detail detail, Predicate<String> isWanted)
             throws KeeperException, InterruptedException {
-        try {
-            return new SubtreeReader(
-                            call.zooKeeper(),
-                            detail,
-                            isWanted,
-                            count -> call.output().progress("Read " + count + " znodes"))
-                    .skipping(path -> !path.equals(root) && skipped.add(path))
-                    .read(root);
-        } finally {
-            call.output().endProgress();
-        }
+        return read(root, Subtree.reader(call, call.zooKeeper(), detail, isWanted));
     }
 
-    /** Records a closed znode that the command has found itself. */
-    public void skip(String path) {
-        skipped.add(path);
+    /** Like {@link #read(String, Detail, Predicate)}, with a {@link Subtree#reader}. */
+    public NavigableMap<String, FetchedZnode> read(String root, SubtreeReader reader) throws KeeperException, InterruptedException {
+        return Subtree.read(call, reader.skipping(path -> !path.equals(root) && skipped.add(path)), root);
     }
 
     /** Returns the roots of the skipped subtrees. */

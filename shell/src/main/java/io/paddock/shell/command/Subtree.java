@@ -4,7 +4,7 @@ import io.paddock.provision.Original;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.HiddenAcl;
 import io.paddock.shell.session.SubtreeReader;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -19,19 +19,28 @@ public final class Subtree {
     public static NavigableMap<String, FetchedZnode> read(
             Invocation call, ZooKeeper zooKeeper, String path, Detail detail)
             throws KeeperException, InterruptedException {
-        return read(call, zooKeeper, path, detail, any -> true);
+        return read(call, reader(call, zooKeeper, detail, any -> true), path);
     }
 
     public static NavigableMap<String, FetchedZnode> read(
             Invocation call, ZooKeeper zooKeeper, String path, Detail detail, Predicate<String> isWanted)
             throws KeeperException, InterruptedException {
+        return read(call, reader(call, zooKeeper, detail, isWanted), path);
+    }
+
+    /** Reads with a {@link #reader}, and ends its progress. */
+    public static NavigableMap<String, FetchedZnode> read(Invocation call, SubtreeReader reader, String path)
+            throws KeeperException, InterruptedException {
         try {
-            return new SubtreeReader(
-                            zooKeeper, detail, isWanted, count -> call.output().progress("Read " + count + " znodes"))
-                    .read(path);
+            return reader.read(path);
         } finally {
             call.output().endProgress();
         }
+    }
+
+    /** Returns a reader that shows its progress. */
+    public static SubtreeReader reader(Invocation call, ZooKeeper zooKeeper, Detail detail, Predicate<String> isWanted) {
+        return new SubtreeReader(zooKeeper, detail, isWanted, count -> call.output().progress("Read " + count + " znodes"));
     }
 
     /**

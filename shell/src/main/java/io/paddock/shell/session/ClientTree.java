@@ -28,12 +28,12 @@ public final class ClientTree implements Tree {
 
     @Override
     public Reader reader(Predicate<String> isWanted, IntConsumer progress) {
-        return new SubtreeReader(client, SubtreeReader.Detail.ALL, isWanted, progress);
+        return new SubtreeReader(client, Detail.ALL, isWanted, progress);
     }
 
     @Override
     public Reader statReader() {
-        return new SubtreeReader(client, SubtreeReader.Detail.STAT, any -> true, count -> {});
+        return new SubtreeReader(client, Detail.STAT, any -> true, count -> {});
     }
 
     @Override

@@ -143,7 +143,7 @@ public final class ServerExtension {
         return extension.isPresent() ? Optional.of(extension.get().children(path)) : Optional.empty();
     }
 
-    private static int replyBytesMax(ZooKeeper client) {
+    static int replyBytesMax(ZooKeeper client) {
         return client.getClientConfig()
                 .getInt(ZKConfig.JUTE_MAXBUFFER, ZKClientConfig.CLIENT_MAX_PACKET_LENGTH_DEFAULT);
     }

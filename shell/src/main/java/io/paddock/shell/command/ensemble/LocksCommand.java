@@ -14,7 +14,7 @@ import io.paddock.shell.command.Table;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.session.SubtreeReader;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -124,9 +124,7 @@ public final class LocksCommand implements ShellCommand {
             return new SubtreeReader(
                             call.zooKeeper(),
                             Detail.STAT,
-                            path -> path.equals(parent)
-                                    || ZnodePaths.parent(path).equals(parent),
-                            count -> {})
+                            any -> true, count -> {}).toDepth(1)
                     .readSubtrees(List.of(parent));
         } catch (KeeperException.NoAuthException closed) {
             call.output()

@@ -1,5 +1,6 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.shell.session.Detail;
 import io.paddock.provision.Apply;
 import io.paddock.provision.DesiredTree;
 import io.paddock.provision.Marker;
@@ -104,12 +105,7 @@ public final class CopyCommand implements ShellCommand {
         if (isMove() && (from.path().equals("/") || ZnodePaths.isWithin("/zookeeper", from.path()))) {
             throw ShellFailure.refused("Cannot move " + from.shown() + "; copy it with 'cp -r'");
         }
-        NavigableMap<String, FetchedZnode> read = Subtree.read(
-                call,
-                from.zooKeeper(),
-                from.path(),
-                SubtreeReader.Detail.ALL,
-                path -> isRecursive && !ZnodePaths.isWithin("/zookeeper", path));
+        NavigableMap<String, FetchedZnode> read = Subtree.read(call, Subtree.reader(call, from.zooKeeper(), Detail.ALL, path -> !ZnodePaths.isWithin("/zookeeper", path)).toDepth(isRecursive ? Integer.MAX_VALUE : 0), from.path());
         if (!isRecursive && read.get(from.path()).stat().getNumChildren() > 0) {
             throw ShellFailure.refused(from.shown() + " has children; add -r to include them");
         }

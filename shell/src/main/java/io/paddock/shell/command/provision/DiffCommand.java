@@ -19,7 +19,7 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.ClientTree;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;

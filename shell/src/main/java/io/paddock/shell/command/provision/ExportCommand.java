@@ -1,5 +1,7 @@
 package io.paddock.shell.command.provision;
 
+import io.paddock.shell.session.SubtreeReader;
+import java.util.NavigableMap;
 import io.paddock.past.Moment;
 import io.paddock.provision.Declaration;
 import io.paddock.provision.DirectoryExport;
@@ -21,7 +23,7 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.ClientTree;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -90,7 +92,7 @@ public final class ExportCommand implements ShellCommand {
                 markers = Markers.of(read).andAbove(new ClientTree(place.zooKeeper()), place.path());
             }
             if (record.isPresent()) {
-                markers.and(Subtree.read(call, place.zooKeeper(), record.get(), Detail.DATA, child -> false)
+                markers.and(Subtree.read(call, Subtree.reader(call, place.zooKeeper(), Detail.DATA, any -> true).toDepth(0), record.get())
                         .get(record.get()));
             }
             export(call, place.path(), read, markers);
@@ -149,8 +151,22 @@ public final class ExportCommand implements ShellCommand {
                 call.value("--record").map(call::absolute).orElse(""));
     }
 
+    private static Collection<FetchedZnode> read(Invocation call, Place place) throws KeeperException, InterruptedException {
+        Optional<NavigableMap<String, FetchedZnode>> moment;
+        try {
+            moment = reader(call, place).readOneMoment(place.path());
+        } finally {
+            call.output().endProgress();
+        }
+        return moment.isPresent() ? moment.get().values() : readUntilSettled(call, place);
+    }
+
+    private static SubtreeReader reader(Invocation call, Place place) throws InterruptedException {
+        return Subtree.reader(call, place.zooKeeper(), Detail.ALL, path -> !ZnodePaths.isWithin("/zookeeper", path));
+    }
+
     /** Returns a state that the subtree has had: one without events during its read, or one that two reads agree on. */
-    private static Collection<FetchedZnode> read(Invocation call, Place place)
+    private static Collection<FetchedZnode> readUntilSettled(Invocation call, Place place)
             throws KeeperException, InterruptedException {
         Collection<FetchedZnode> read;
         try (ChangeWatch watch = ChangeWatch.on(place.zooKeeper(), place.path())) {
@@ -177,13 +193,7 @@ public final class ExportCommand implements ShellCommand {
 
     private static Collection<FetchedZnode> readOnce(Invocation call, Place place)
             throws KeeperException, InterruptedException {
-        return Subtree.read(
-                        call,
-                        place.zooKeeper(),
-                        place.path(),
-                        Detail.ALL,
-                        path -> !ZnodePaths.isWithin("/zookeeper", path))
-                .values();
+        return Subtree.read(call, reader(call, place), place.path()).values();
     }
 
     /** Ephemerals come and go in a subtree that is in use, and are no part of an export. */

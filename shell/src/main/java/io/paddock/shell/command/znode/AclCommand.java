@@ -21,7 +21,7 @@ import io.paddock.shell.output.Output;
 import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.Credential;
 import io.paddock.shell.session.ServerExtension;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Colour;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.SubtreeReader;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -10,7 +10,7 @@ import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.ServerExtension;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.Collection;
 import org.apache.zookeeper.KeeperException;
 

@@ -8,7 +8,7 @@ import io.paddock.shell.command.PartialWalk;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

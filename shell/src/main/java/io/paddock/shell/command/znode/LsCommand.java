@@ -1,5 +1,11 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.shell.session.SubtreeReader;
+import io.paddock.shell.session.Detail;
+import io.paddock.shell.command.Subtree;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.provision.text.Json;
@@ -83,14 +89,8 @@ public final class LsCommand implements ShellCommand {
                             past.root().stat()));
             return;
         }
-        List<String> listed = new ArrayList<>();
-        list(call, path, false, listed);
-        past.listed().stream()
-                .sorted(Comparator.comparing(ZnodePaths::parent, ZnodePaths.ORDER)
-                        .thenComparing(ZnodePaths::name))
-                .forEach(below -> list(call, below, false, listed));
-        printPaths(call, path, listed);
-    }
+        printPaths(call, path, list(call, path, past.listed(), false));
+}
 
     private void print(Invocation call, String path, Listing listing) {
         List<String> children = listing.names().stream().sorted().toList();
@@ -131,19 +131,12 @@ public final class LsCommand implements ShellCommand {
     private static void listSubtree(Invocation call, String root, boolean isWatching)
             throws KeeperException, InterruptedException {
         call.zooKeeper().getData(root, isWatching, new Stat());
-        // Only a reply with all names can set a watch.
-        Optional<ServerExtension> pages = isWatching ? Optional.empty() : ServerExtension.withPages(call.zooKeeper());
-        List<String> listed = new ArrayList<>();
-        list(call, root, isWatching, listed);
         PartialWalk walk = new PartialWalk(call);
-        Deque<String> open = new ArrayDeque<>(List.of(root));
-        while (!open.isEmpty()) {
-            String parent = open.pop();
-            List<String> children = children(call, parent, isWatching, pages, walk);
-            children.forEach(child -> list(call, child, isWatching, listed));
-            Collections.reverse(children);
-            children.forEach(open::push);
-        }
+        SubtreeReader reader = Subtree.reader(call, call.zooKeeper(), Detail.STAT, any -> true);
+        List<String> paths = new ArrayList<>(walk.read(root, isWatching ? reader.watching() : reader).keySet());
+        // The listing of its parent shows the name of a closed znode.
+        paths.addAll(walk.skipped());
+        List<String> listed = list(call, root, paths, isWatching);
         printPaths(call, root, listed);
         walk.finish();
     }
@@ -154,32 +147,22 @@ public final class LsCommand implements ShellCommand {
         }
     }
 
-    private static void list(Invocation call, String path, boolean isWatching, List<String> listed) {
-        if (call.output().isJson()) {
-            listed.add(path);
-        } else {
-            call.output().line(path);
+    /** Returns the root and the other paths in zkCli's order, and prints them unless the output is JSON. */
+    private static List<String> list(Invocation call, String root, Collection<String> paths, boolean isWatching) {
+        Map<String, List<String>> byParent = new LinkedHashMap<>();
+        for (String path : paths.stream().sorted(ZnodePaths.ORDER).toList()) {
+            if (!path.equals(root)) {
+                byParent.computeIfAbsent(ZnodePaths.parent(path), _ -> new ArrayList<>()).add(path);
+            }
+        }
+        List<String> listed = new ArrayList<>(List.of(root));
+        byParent.values().forEach(listed::addAll);
+        if (!call.output().isJson()) {
+            listed.forEach(call.output()::line);
         }
         if (isWatching) {
-            call.session().watching(path, ShellWatchKind.CHILDREN);
+            listed.forEach(path -> call.session().watching(path, ShellWatchKind.CHILDREN));
         }
-    }
-
-    /** Returns the sorted paths of the children, or none if the znode was deleted in the meantime. */
-    private static List<String> children(
-            Invocation call, String parent, boolean isWatching, Optional<ServerExtension> pages, PartialWalk walk)
-            throws KeeperException, InterruptedException {
-        List<String> paths = new ArrayList<>();
-        try {
-            List<String> names = pages.isPresent()
-                    ? pages.get().children(parent)
-                    : call.zooKeeper().getChildren(parent, isWatching);
-            names.stream().sorted().forEach(name -> paths.add(ZnodePaths.child(parent, name)));
-        } catch (KeeperException.NoNodeException removed) {
-            // The znode has no children to list.
-        } catch (KeeperException.NoAuthException closed) {
-            walk.skip(parent);
-        }
-        return paths;
+        return listed;
     }
 }

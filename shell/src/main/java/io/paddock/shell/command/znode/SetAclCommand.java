@@ -11,7 +11,7 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.StatText;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

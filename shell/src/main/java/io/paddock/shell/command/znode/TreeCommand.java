@@ -1,5 +1,6 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.shell.command.Subtree;
 import io.paddock.provision.text.Json;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.ZnodePaths;
@@ -8,7 +9,7 @@ import io.paddock.shell.command.PartialWalk;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
-import io.paddock.shell.session.SubtreeReader.Detail;
+import io.paddock.shell.session.Detail;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,10 +33,10 @@ public final class TreeCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String root = call.pathOrHere(0);
-        int deepest = ZnodePaths.depth(root) + call.intValue("-L", 1_000_000);
+        int depthMax = call.intValue("-L", Integer.MAX_VALUE);
         PartialWalk walk = new PartialWalk(call);
         NavigableMap<String, FetchedZnode> znodes =
-                walk.read(root, Detail.STAT, path -> ZnodePaths.depth(path) <= deepest);
+                walk.read(root, Subtree.reader(call, call.zooKeeper(), Detail.STAT, any -> true).toDepth(depthMax));
         if (call.output().isJson()) {
             call.output()
                     .json(Json.array(
