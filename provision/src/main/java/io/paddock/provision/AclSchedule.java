@@ -1,5 +1,6 @@
 package io.paddock.provision;
 
+import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.ExitStatus;
@@ -39,11 +40,8 @@ final class AclSchedule {
     private final Map<Integer, Set<String>> restricted = new TreeMap<>();
 
     private final Map<String, List<ACL>> atCreation = new HashMap<>();
-    private final List<Change> early = new ArrayList<>();
-    private final List<Change> late = new ArrayList<>();
-
-    /** A request that sets an ACL. */
-    record Change(String path, List<ACL> acl, int version) {}
+    private final List<AclChange> early = new ArrayList<>();
+    private final List<AclChange> late = new ArrayList<>();
 
     private AclSchedule(Permissions permissions, Map<String, FetchedZnode> existing) {
         this.permissions = permissions;
@@ -109,11 +107,11 @@ final class AclSchedule {
         }
     }
 
-    List<Change> early() {
+    List<AclChange> early() {
         return early;
     }
 
-    List<Change> late() {
+    List<AclChange> late() {
         return late;
     }
 
@@ -168,7 +166,7 @@ final class AclSchedule {
                     interim(step)
                             .orElseThrow(
                                     () -> refusal(needs.get(path).get(Perms.CREATE), path, "; log in with --auth")));
-            late.add(new Change(path, acl, 0));
+            late.add(new AclChange(path, acl, 0));
         }
         needs.remove(path);
     }
@@ -188,11 +186,11 @@ final class AclSchedule {
             first = permissions.isGranted(acl, needed(path)) ? Optional.of(acl) : interim(step);
         }
         if (first.isPresent()) {
-            early.add(new Change(path, first.get(), version++));
+            early.add(new AclChange(path, first.get(), version++));
             needs.remove(path);
         }
         if (!first.equals(Optional.of(acl))) {
-            late.add(new Change(path, acl, version));
+            late.add(new AclChange(path, acl, version));
         }
     }
 

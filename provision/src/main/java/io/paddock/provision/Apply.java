@@ -1,5 +1,7 @@
 package io.paddock.provision;
 
+import java.util.Collections;
+import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.tree.AclText;
 import io.paddock.provision.tree.Batches;
 import io.paddock.provision.tree.Content;
@@ -75,7 +77,7 @@ public final class Apply {
 
     /** Follows the requests of an apply. Steps count from 1. */
     public interface Progress {
-        /** Precedes a request that ends with this step. An exception keeps the request from being sent. */
+        /** Precedes a transaction or a group of ACLs that ends with this step. An exception keeps it from being sent. */
         void sending(int steps) throws InterruptedException;
 
         /** Follows the reply: exactly so many steps are written. */
@@ -327,7 +329,7 @@ public final class Apply {
     int stepOf(PlanStep.Kind kind, String path) {
         if (stepNumbers.isEmpty()) {
             int number = 0;
-            for (AclSchedule.Change change : acls.early()) {
+            for (AclChange change : acls.early()) {
                 stepNumbers.put(PlanStep.Kind.SET_ACL + change.path(), ++number);
             }
             for (Batches.Step step : writes) {
@@ -342,7 +344,7 @@ public final class Apply {
                     default -> stepNumbers.put(PlanStep.Kind.CREATE + step.path(), number);
                 }
             }
-            for (AclSchedule.Change change : acls.late()) {
+            for (AclChange change : acls.late()) {
                 stepNumbers.putIfAbsent(PlanStep.Kind.SET_ACL + change.path(), ++number);
             }
         }
@@ -400,22 +402,35 @@ public final class Apply {
         return ordered;
     }
 
-    private void setAcls(List<AclSchedule.Change> changes, int doneBefore, Progress progress)
+    private void setAcls(List<AclChange> changes, int doneBefore, Progress progress)
             throws InterruptedException {
         int done = doneBefore;
-        for (AclSchedule.Change change : changes) {
-            progress.sending(done + 1);
-            try {
-                permissions.tree().setACL(change.path(), change.acl(), change.version());
-            } catch (KeeperException e) {
-                if (UNANSWERED.contains(e.code())) {
-                    throw KeeperFailures.of(e);
-                }
-                progress.written(done);
-                throw explain(change.path(), e, done);
+        for (List<AclChange> group : Batches.groups(changes)) {
+            progress.sending(done + group.size());
+            List<KeeperException.Code> outcomes = permissions.tree().setAcls(group);
+            int applied = Collections.frequency(outcomes, KeeperException.Code.OK);
+            if (applied < group.size()) {
+                throw aclFailure(group, outcomes, done, progress);
             }
-            progress.written(++done);
+            done += applied;
+            progress.written(done);
         }
+    }
+
+    /** The changes after a failed one were under way already. If any of them was made, the whole group stays in doubt. */
+    private static ShellFailure aclFailure(List<AclChange> group, List<KeeperException.Code> outcomes, int doneBefore, Progress progress) {
+        int first = (int) outcomes.stream().takeWhile(KeeperException.Code.OK::equals).count();
+        for (int at = first; at < group.size(); at++) {
+            if (UNANSWERED.contains(outcomes.get(at))) {
+                return KeeperFailures.of(KeeperException.create(outcomes.get(at), group.get(at).path()));
+            }
+        }
+        int applied = Collections.frequency(outcomes, KeeperException.Code.OK);
+        if (applied == first) {
+            progress.written(doneBefore + first);
+        }
+        String path = group.get(first).path();
+        return explain(path, KeeperException.create(outcomes.get(first), path), doneBefore + applied);
     }
 
     static ShellFailure explain(String path, KeeperException reason, int doneBefore) {

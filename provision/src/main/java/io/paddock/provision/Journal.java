@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * request, so that they hold even after {@code kill -9}, and the file stays one that earlier shells read.
  *
  * @param written the steps that are written
- * @param sent the steps that may be written; those beyond {@code written} are one request
+ * @param sent the steps that may be written; those beyond {@code written} are one transaction, or one group of ACLs
  * @param all the steps of the whole apply
  */
 public record Journal(int written, int sent, int all) {

@@ -119,7 +119,9 @@ public final class Rollback {
         return new Planned(owner, plan, isMarking);
     }
 
-    /** Decides by the znodes whether the request without a reply was applied. It was so wholly or not at all. */
+    /** Decides by the znodes whether the transaction without a reply was applied, which it was wholly or not at all. Any
+ * part of a group of ACLs may have been applied, so the group counts as written if one of them was.
+ */
     private int writtenSteps(Scope scope, Map<String, FetchedZnode> actual) {
         int votes = 0;
         if (isUnanswered(recordStep())) {
@@ -133,10 +135,10 @@ public final class Rollback {
         }
         for (Undo undo : entries) {
             FetchedZnode now = actual.get(undo.path());
-            if (!isUnanswered(undo.step())) {
+            if (!isUnanswered(undo.step()) || (undo.kind() == PlanStep.Kind.SET_ACL && undo.isUndone(now))) {
                 continue;
             }
-            if (undo.isUntouched(now) || (undo.kind() == PlanStep.Kind.SET_ACL && undo.isUndone(now))) {
+            if (undo.isUntouched(now)) {
                 return journal.written();
             }
             if (undo.isAsWritten(now, true)) {

@@ -1,5 +1,6 @@
 package io.paddock.provision.tree;
 
+import java.util.stream.Gatherers;
 import java.io.Serial;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,7 +14,9 @@ import org.apache.zookeeper.OpResult;
 /**
  * Writes many operations in order, in as few transactions as the size limit of a request allows.
  *
- * <p>Each transaction is done wholly or not at all; those before a failed one stay done.
+ * <p>Each transaction is done wholly or not at all; those before a failed one stay done. So a transaction is sent only
+ * after the reply to the one before it. A transaction cannot change ACLs. Those changes travel in {@link #groups}
+ * instead, which share their fsyncs on the server.
  */
 public final class Batches {
     /** Half of what ZooKeeper takes by default (jute.maxbuffer, one megabyte), as its followers add to a request. */
@@ -114,6 +117,11 @@ public final class Batches {
             parts.add(part);
         }
         return parts;
+    }
+
+    /** Cuts changes of ACLs into the parts that {@link Tree#setAcls} sends together. */
+    public static <T> List<List<T>> groups(List<T> changes) {
+        return changes.stream().gather(Gatherers.windowFixed(OPERATIONS_MAX)).toList();
     }
 
     /** Writes the steps; reports how many are done after each transaction. */

@@ -1,5 +1,6 @@
 package io.paddock.provision.tree;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,23 @@ public interface Tree {
 
     /** Replaces the ACL of a znode, if the ACL has this version. */
     void setACL(String path, List<ACL> acl, int version) throws KeeperException, InterruptedException;
+
+    /**
+     * Sends changes of ACLs, if possible without waiting between them, and returns the outcome of each. One that fails
+     * does not stop the others.
+     */
+    default List<KeeperException.Code> setAcls(List<AclChange> changes) throws InterruptedException {
+        List<KeeperException.Code> outcomes = new ArrayList<>();
+        for (AclChange change : changes) {
+            try {
+                setACL(change.path(), change.acl(), change.version());
+                outcomes.add(KeeperException.Code.OK);
+            } catch (KeeperException failed) {
+                outcomes.add(failed.code());
+            }
+        }
+        return outcomes;
+    }
 
     /** Makes all of these changes or none. A failure has the result of each. */
     void multi(List<Op> ops) throws KeeperException, InterruptedException;

@@ -1,5 +1,7 @@
 package io.paddock.shell.session;
 
+import io.paddock.provision.tree.AclChange;
+import java.util.concurrent.CountDownLatch;
 import io.paddock.provision.tree.Content;
 import io.paddock.provision.tree.EnsembleIdentity;
 import io.paddock.provision.tree.HardQuota;
@@ -50,6 +52,25 @@ public final class ClientTree implements Tree {
     public void setACL(String path, List<ACL> acl, int version) throws KeeperException, InterruptedException {
         // The client asks the list whether it contains null, which an immutable list refuses.
         client.setACL(path, new ArrayList<>(acl), version);
+    }
+
+    @Override
+    public List<KeeperException.Code> setAcls(List<AclChange> changes) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        KeeperException.Code[] outcomes = new KeeperException.Code[changes.size()];
+        CountDownLatch pending = new CountDownLatch(outcomes.length);
+        for (int i = 0; i < outcomes.length; i++) {
+            int at = i;
+            AclChange change = changes.get(at);
+            client.setACL(change.path(), new ArrayList<>(change.acl()), change.version(), (code, _, _, _) -> {
+                outcomes[at] = KeeperException.Code.get(code);
+                pending.countDown();
+            }, null);
+        }
+        pending.await();
+        return List.of(outcomes);
     }
 
     @Override

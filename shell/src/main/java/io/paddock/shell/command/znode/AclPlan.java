@@ -1,5 +1,8 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.shell.session.ClientTree;
+import io.paddock.provision.tree.Batches;
+import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.Permissions;
 import io.paddock.provision.text.Json;
 import io.paddock.provision.tree.AclText;
@@ -29,8 +32,6 @@ import org.apache.zookeeper.data.ACL;
 
 /** The znodes whose ACLs an {@link AclEdit} changes. Only for the thread that runs commands. */
 final class AclPlan {
-    private static final int REQUESTS_MAX = 200;
-
     private final AclEdit edit;
     private final List<FetchedZnode> changed = new ArrayList<>();
 
@@ -121,9 +122,9 @@ final class AclPlan {
         int done = 0;
         boolean isStopped = false;
         try {
-            for (int begin = 0; begin < changed.size(); begin += REQUESTS_MAX) {
+            for (List<FetchedZnode> group : Batches.groups(changed)) {
                 Map<String, Code> codes =
-                        writePart(zooKeeper, changed.subList(begin, Math.min(changed.size(), begin + REQUESTS_MAX)));
+                        writePart(zooKeeper, group);
                 done += Collections.frequency(codes.values(), Code.OK);
                 output.progress("Changed " + done + " of " + count(size()));
                 check(codes);
@@ -144,27 +145,21 @@ final class AclPlan {
         // While the user has read the plan, a znode may have been created again, with the same version but another ACL.
         Map<String, FetchedZnode> current = new SubtreeReader(zooKeeper, Detail.ACL, path -> true, count -> {})
                 .readEach(planned.stream().map(FetchedZnode::path).toList());
-        Map<String, Code> codes = new ConcurrentHashMap<>();
-        CountDownLatch pending = new CountDownLatch(planned.size());
+        Map<String, Code> codes = new TreeMap<>();
+        List<AclChange> changes = new ArrayList<>();
         for (FetchedZnode znode : planned) {
             FetchedZnode now = current.get(znode.path());
             if (now != null && now.acl().equals(znode.acl())) {
-                zooKeeper.setACL(
-                        znode.path(),
-                        edit.applyTo(znode.acl()),
-                        znode.stat().getAversion(),
-                        (code, path, context, stat) -> {
-                            codes.put(znode.path(), Code.get(code));
-                            pending.countDown();
-                        },
-                        null);
+                changes.add(new AclChange(znode.path(), edit.applyTo(znode.acl()), znode.stat().getAversion()));
             } else {
                 codes.put(znode.path(), now == null ? Code.NONODE : Code.BADVERSION);
-                pending.countDown();
             }
         }
-        pending.await();
-        return new TreeMap<>(codes);
+        List<Code> outcomes = new ClientTree(zooKeeper).setAcls(changes);
+        for (int at = 0; at < changes.size(); at++) {
+            codes.put(changes.get(at).path(), outcomes.get(at));
+        }
+        return codes;
     }
 
     /** A znode that has been deleted needs no change. */

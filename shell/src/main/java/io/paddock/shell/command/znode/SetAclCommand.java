@@ -1,5 +1,8 @@
 package io.paddock.shell.command.znode;
 
+import io.paddock.shell.session.ClientTree;
+import io.paddock.provision.tree.Batches;
+import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.text.Json;
 import io.paddock.provision.tree.AclText;
 import io.paddock.shell.command.DoubtfulPath;
@@ -60,14 +63,17 @@ public final class SetAclCommand implements ShellCommand {
         Set<String> paths =
                 Subtree.read(call, call.zooKeeper(), path, Detail.STAT).keySet();
         int done = 0;
-        for (String one : paths) {
-            try {
-                call.zooKeeper().setACL(one, acl, version);
-            } catch (KeeperException e) {
-                failures.add(KeeperFailures.of(e));
-                call.output().remark(KeeperFailures.of(e).getMessage());
+        ClientTree tree = new ClientTree(call.zooKeeper());
+        for (List<AclChange> group : Batches.groups(paths.stream().map(one -> new AclChange(one, acl, version)).toList())) {
+            List<KeeperException.Code> outcomes = tree.setAcls(group);
+            for (int at = 0; at < group.size(); at++) {
+                if (outcomes.get(at) != KeeperException.Code.OK) {
+                    failures.add(KeeperFailures.of(KeeperException.create(outcomes.get(at), group.get(at).path())));
+                    call.output().remark(failures.getLast().getMessage());
+                }
             }
-            call.output().progress("Set " + ++done + " of " + paths.size() + " znodes");
+            done += group.size();
+            call.output().progress("Set " + done + " of " + paths.size() + " znodes");
         }
         call.output().endProgress();
         if (!failures.isEmpty()) {
