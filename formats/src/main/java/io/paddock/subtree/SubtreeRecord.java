@@ -12,7 +12,12 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent") // a copy of each value would slow down an export
 public record SubtreeRecord(
-        String path, boolean isListed, @Nullable Stat stat, boolean hasData, byte @Nullable [] data, @Nullable List<SavedAclEntry> acl) {
+        String path,
+        boolean isListed,
+        @Nullable Stat stat,
+        boolean hasData,
+        byte @Nullable [] data,
+        @Nullable List<SavedAclEntry> acl) {
 
     /**
      * ZooKeeper's stat, with the kind of the znode.

@@ -87,7 +87,8 @@ public final class SubtreeRecords {
 
     private ByteBuffer room(int bytes) {
         if (out.remaining() < bytes) {
-            out = ByteBuffer.allocate(Math.max(2 * out.capacity(), out.position() + bytes)).put(out.flip());
+            out = ByteBuffer.allocate(Math.max(2 * out.capacity(), out.position() + bytes))
+                    .put(out.flip());
         }
         return out;
     }
@@ -104,7 +105,12 @@ public final class SubtreeRecords {
             byte[] data = (flags & DATA) == 0 ? null : data(in);
             acl = (flags & ACL) == 0 ? acl : acl(in);
             decoded.add(new SubtreeRecord(
-                    path, (flags & LISTED) != 0, stat, (flags & DATA) != 0, data, (flags & (ACL | SAME_ACL)) == 0 ? null : acl));
+                    path,
+                    (flags & LISTED) != 0,
+                    stat,
+                    (flags & DATA) != 0,
+                    data,
+                    (flags & (ACL | SAME_ACL)) == 0 ? null : acl));
         }
         return decoded;
     }
@@ -127,8 +133,17 @@ public final class SubtreeRecords {
 
     private static SubtreeRecord.Stat stat(ByteBuffer in) {
         return new SubtreeRecord.Stat(
-                in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getInt(), in.getInt(),
-                in.getLong(), in.getInt(), in.getInt(), in.getLong());
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getLong(),
+                in.getInt(),
+                in.getInt(),
+                in.getInt(),
+                in.getLong(),
+                in.getInt(),
+                in.getInt(),
+                in.getLong());
     }
 
     private static List<SavedAclEntry> acl(ByteBuffer in) {

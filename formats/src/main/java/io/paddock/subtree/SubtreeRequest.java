@@ -17,12 +17,14 @@ public sealed interface SubtreeRequest {
     String text();
 
     /** Asks for the first page. The root is a path of the server. */
-    record Begin(String root, int depthMax, boolean withData, boolean withAcls, int pageBytes) implements SubtreeRequest {
+    record Begin(String root, int depthMax, boolean withData, boolean withAcls, int pageBytes)
+            implements SubtreeRequest {
         private static final Pattern TEXT = Pattern.compile("s(d?)(a?),(\\d{1,9}),(\\d{1,9})(/.+)?", Pattern.DOTALL);
 
         @Override
         public String text() {
-            return "s" + (withData ? "d" : "") + (withAcls ? "a" : "") + "," + depthMax + "," + pageBytes + (root.equals("/") ? "" : root);
+            return "s" + (withData ? "d" : "") + (withAcls ? "a" : "") + "," + depthMax + "," + pageBytes
+                    + (root.equals("/") ? "" : root);
         }
     }
 
@@ -64,7 +66,9 @@ public sealed interface SubtreeRequest {
         Matcher next = Next.TEXT.matcher(text);
         if (next.matches()) {
             return Optional.of(new Next(
-                    Long.parseLong(next.group(1)), Integer.parseInt(next.group(2)), next.group(3) == null ? "" : next.group(3)));
+                    Long.parseLong(next.group(1)),
+                    Integer.parseInt(next.group(2)),
+                    next.group(3) == null ? "" : next.group(3)));
         }
         Matcher end = End.TEXT.matcher(text);
         return end.matches() ? Optional.of(new End(Long.parseLong(end.group(1)))) : Optional.empty();

@@ -1,6 +1,5 @@
 package io.paddock.provision;
 
-import java.util.Collections;
 import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.tree.AclText;
 import io.paddock.provision.tree.Batches;
@@ -13,6 +12,7 @@ import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -402,8 +402,7 @@ public final class Apply {
         return ordered;
     }
 
-    private void setAcls(List<AclChange> changes, int doneBefore, Progress progress)
-            throws InterruptedException {
+    private void setAcls(List<AclChange> changes, int doneBefore, Progress progress) throws InterruptedException {
         int done = doneBefore;
         for (List<AclChange> group : Batches.groups(changes)) {
             progress.sending(done + group.size());
@@ -418,11 +417,14 @@ public final class Apply {
     }
 
     /** The changes after a failed one were under way already. If any of them was made, the whole group stays in doubt. */
-    private static ShellFailure aclFailure(List<AclChange> group, List<KeeperException.Code> outcomes, int doneBefore, Progress progress) {
-        int first = (int) outcomes.stream().takeWhile(KeeperException.Code.OK::equals).count();
+    private static ShellFailure aclFailure(
+            List<AclChange> group, List<KeeperException.Code> outcomes, int doneBefore, Progress progress) {
+        int first = (int)
+                outcomes.stream().takeWhile(KeeperException.Code.OK::equals).count();
         for (int at = first; at < group.size(); at++) {
             if (UNANSWERED.contains(outcomes.get(at))) {
-                return KeeperFailures.of(KeeperException.create(outcomes.get(at), group.get(at).path()));
+                return KeeperFailures.of(
+                        KeeperException.create(outcomes.get(at), group.get(at).path()));
             }
         }
         int applied = Collections.frequency(outcomes, KeeperException.Code.OK);

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.ZooDefs;
 
 /**
  * Exports a subtree as a source in a stable order. Reading it back results in a copy as {@code docs/reference/copies.md}
@@ -98,7 +99,7 @@ public final class Export {
         }
 
         boolean isOpen() {
-            return AclText.text(znode.acl()).equals(OPEN);
+            return znode.acl().equals(ZooDefs.Ids.OPEN_ACL_UNSAFE);
         }
 
         String acl() {

@@ -120,8 +120,8 @@ public final class Rollback {
     }
 
     /** Decides by the znodes whether the transaction without a reply was applied, which it was wholly or not at all. Any
- * part of a group of ACLs may have been applied, so the group counts as written if one of them was.
- */
+     * part of a group of ACLs may have been applied, so the group counts as written if one of them was.
+     */
     private int writtenSteps(Scope scope, Map<String, FetchedZnode> actual) {
         int votes = 0;
         if (isUnanswered(recordStep())) {

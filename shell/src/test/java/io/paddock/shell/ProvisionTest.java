@@ -55,7 +55,8 @@ class ProvisionTest {
     }
 
     @Test
-    void anExportDuringWritesShowsOneMomentOrFailsUnlessItMayBeInconsistent(ServerUnderTest.Server server) throws Exception {
+    void anExportDuringWritesShowsOneMomentOrFailsUnlessItMayBeInconsistent(ServerUnderTest.Server server)
+            throws Exception {
         run("create", "/busy");
         String busy = servers.substring(servers.indexOf('/')) + "/busy";
         AtomicBoolean isOver = new AtomicBoolean();
@@ -73,9 +74,9 @@ class ProvisionTest {
                 assertThat(run("export", "/", file.toString())).isEqualTo(ExitStatus.DONE);
                 assertThat(transcript.text()).doesNotContain("kept changing");
                 return;
-}
-// Two quick reads may fall between two writes.
-for (int i = 0; i < 100 && run("export", "/", file.toString()).equals(ExitStatus.DONE); i++) {
+            }
+            // Two quick reads may fall between two writes.
+            for (int i = 0; i < 100 && run("export", "/", file.toString()).equals(ExitStatus.DONE); i++) {
                 Files.delete(file);
             }
             assertThat(file).doesNotExist();

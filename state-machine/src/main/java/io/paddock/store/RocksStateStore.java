@@ -1,6 +1,5 @@
 package io.paddock.store;
 
-import java.util.Map;
 import io.paddock.session.Session;
 import io.paddock.store.PendingZnode.Prior;
 import io.paddock.tree.Bytes;
@@ -11,6 +10,7 @@ import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -44,8 +44,8 @@ final class RocksStateStore implements Disk {
     private final CloseGuard guard;
     private final Set<RocksFrozenTree> frozen = ConcurrentHashMap.newKeySet();
 
-/** The frozen trees that yield to a rewrite, each with the task that closes it. */
-private final Map<RocksFrozenTree, Runnable> yielding = new ConcurrentHashMap<>();
+    /** The frozen trees that yield to a rewrite, each with the task that closes it. */
+    private final Map<RocksFrozenTree, Runnable> yielding = new ConcurrentHashMap<>();
 
     private final IntegrityChecker checker;
 
@@ -502,15 +502,15 @@ private final Map<RocksFrozenTree, Runnable> yielding = new ConcurrentHashMap<>(
 
             @Override
             public void yieldToRewrites(Runnable closing) {
- yielding.put(tree, closing);
- }
+                yielding.put(tree, closing);
+            }
 
- @Override
- public void close() {
- // Closing the store has released it already.
- boolean wasOpen = frozen.remove(tree);
- yielding.remove(tree);
- if (wasOpen) {
+            @Override
+            public void close() {
+                // Closing the store has released it already.
+                boolean wasOpen = frozen.remove(tree);
+                yielding.remove(tree);
+                if (wasOpen) {
                     guard.use("close a frozen tree", () -> {
                         tree.release();
                         return null;
@@ -532,9 +532,9 @@ private final Map<RocksFrozenTree, Runnable> yielding = new ConcurrentHashMap<>(
     @Override
     public boolean rewrite() {
         if (!yielding.keySet().containsAll(frozen) || checker.holdsSnapshot()) {
- return false;
- }
- List.copyOf(yielding.values()).forEach(Runnable::run);
+            return false;
+        }
+        List.copyOf(yielding.values()).forEach(Runnable::run);
         return guard.use("rewrite the tables", () -> {
             options.setUrgent(true);
             try {

@@ -92,7 +92,20 @@ public final class Json {
     /** The value as it is printed. */
     @Override
     public String toString() {
-        return Printing.text(value, JsonLayout.COMPACT);
+        return value instanceof String text && needsNoEscape(text)
+                ? '"' + text + '"'
+                : Printing.text(value, JsonLayout.COMPACT);
+    }
+
+    /** An export prints each value on its own, and a generator for each would take most of its time. */
+    private static boolean needsNoEscape(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            char c = text.charAt(at);
+            if (c < ' ' || c > '~' || c == '"' || c == '\\') {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** A class of its own, so that commands that print no JSON do not load Jackson. */

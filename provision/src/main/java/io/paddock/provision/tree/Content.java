@@ -60,7 +60,9 @@ public final class Content {
 
     /** The data as text of which each character can be seen, or is a line end or a tab. */
     public Optional<String> printable() {
-        return text().filter(text -> text.codePoints().allMatch(Content::isPrintable));
+        return bytes.filter(Content::isVisibleAscii).isPresent()
+                ? text()
+                : text().filter(text -> text.codePoints().allMatch(Content::isPrintable));
     }
 
     /** The bytes in base64; of null, nothing. */
@@ -86,7 +88,21 @@ public final class Content {
         return bytes.map(it -> it.length + " bytes").orElse("null");
     }
 
+    private static boolean isVisibleAscii(byte[] data) {
+        for (byte one : data) {
+            if (one < ' ' || one > '~') {
+                return false;
+            }
+        }
+        return true;
+    }
+
     private static Optional<String> decode(byte[] data) {
+        // The quick way replaces invalid bytes with this character, which valid text rarely has.
+        String text = new String(data, StandardCharsets.UTF_8);
+        if (text.indexOf('\ufffd') < 0) {
+            return Optional.of(text);
+        }
         try {
             return Optional.of(StandardCharsets.UTF_8
                     .newDecoder()

@@ -1,9 +1,9 @@
 package io.paddock.provision.tree;
 
 import java.util.Collection;
-import java.util.TreeMap;
-import java.util.NavigableMap;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;

@@ -31,7 +31,8 @@ public final class ZnodePaths {
 
     /** Whether a path is this root or lies under it. */
     public static boolean isWithin(String root, String path) {
-        return root.equals("/") || path.equals(root) || path.startsWith(root + "/");
+        return root.equals("/")
+                || (path.startsWith(root) && (path.length() == root.length() || path.charAt(root.length()) == '/'));
     }
 
     /** The innermost of these roots that a path lies in, itself among them. Looks at each znode above once. */
@@ -70,7 +71,11 @@ public final class ZnodePaths {
 
     /** How many names a path has. */
     public static int depth(String path) {
-        return path.equals("/") ? 0 : (int) path.chars().filter(c -> c == '/').count();
+        int slashes = 0;
+        for (int at = path.indexOf('/'); at >= 0; at = path.indexOf('/', at + 1)) {
+            slashes++;
+        }
+        return path.equals("/") ? 0 : slashes;
     }
 
     /** Names compare as texts, so where two paths part a slash comes before every other character. */

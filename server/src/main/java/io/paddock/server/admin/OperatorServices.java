@@ -1,7 +1,5 @@
 package io.paddock.server.admin;
 
-import io.paddock.server.request.subtree.ReadingException;
-import io.paddock.server.request.subtree.SubtreePages;
 import io.paddock.command.Command;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.path.ZnodePath;
@@ -74,6 +72,8 @@ import io.paddock.server.request.pipeline.OperatorActions.Write;
 import io.paddock.server.request.read.ChildNames;
 import io.paddock.server.request.read.ZnodePermissions;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.subtree.ReadingException;
+import io.paddock.server.request.subtree.SubtreePages;
 import io.paddock.server.request.subtree.Subtrees;
 import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.request.wire.ReservedRequest;
@@ -112,7 +112,7 @@ public final class OperatorServices implements AutoCloseable {
     private final Backups backups;
     private final BackupReading snapshots;
     private final Subtrees subtrees;
-private final SubtreePages subtreePages;
+    private final SubtreePages subtreePages;
     private final PastReadings past;
     private final DiskGuard disks;
     private final OperatorRights rights;
@@ -124,9 +124,9 @@ private final SubtreePages subtreePages;
     /** Loads the client limits, which must not wait for the requests of a flooding client. */
     private final ExecutorService limits;
     /** Reads the pages of subtrees. One thread leaves the other cores to writes, and the connections take turns. */
-private final ExecutorService paging;
+    private final ExecutorService paging;
 
-/** Exists once this server can ask the other members. */
+    /** Exists once this server can ask the other members. */
     private volatile Optional<Overview> overview = Optional.empty();
 
     /** Checks the health, which waits for other servers. */
@@ -192,14 +192,14 @@ private final ExecutorService paging;
         this.monitoring = OnDemandThreads.atMost(2, new NamedThreads("health", fatal));
         this.measuring = OnDemandThreads.atMost(1, new NamedThreads("statistics", fatal));
         this.paging = OnDemandThreads.atMost(1, new NamedThreads("subtrees", fatal));
-this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
+        this.limits = OnDemandThreads.atMost(1, new NamedThreads("limits", fatal));
         OwnWrites writes = new OwnWrites(replication.batcher(), new Owner(id, 0));
         this.limiting = new LimitChanges(published, writes, limits);
         this.tenants = new Tenants(config, published, rules, writes, limiting::remove, audit);
         this.rights = new OperatorRights(config.operators(), published, rules, scans);
         this.subtrees = new Subtrees(published, rules::of, System::nanoTime);
         this.subtreePages = new SubtreePages(subtrees);
-this.snapshots = new BackupReading(
+        this.snapshots = new BackupReading(
                 () -> published.store().freeze(), published.grants(), ProductVersion.release(), System::nanoTime);
         this.backups = Backups.schedule(
                 config.backups(),
@@ -341,7 +341,7 @@ this.snapshots = new BackupReading(
             case KINDS ->
                 (wanted, sender) -> new ZnodeKinds(published::znode).read(wanted.argument(), sender.identities());
             case SUBTREE -> (wanted, sender) -> readSubtree(wanted.argument(), sender);
-case CHANGES ->
+            case CHANGES ->
                 (wanted, sender) -> changes.map(feed -> new ChangeReading(feed, published::zxid)
                                 .read(wanted.argument(), sender.identities(), rules.of(sender.identities())))
                         .orElse(Answer.of(ErrorCode.NO_NODE));
@@ -468,7 +468,7 @@ case CHANGES ->
         monitoring.shutdownNow();
         measuring.shutdownNow();
         limits.shutdownNow();
-paging.shutdownNow();
+        paging.shutdownNow();
         backups.close();
         past.close();
         disks.close();

@@ -146,7 +146,7 @@ record RequestGrants(ClientAccess access) {
         }
         return switch (request) {
             // A reading checks the grants for each of its znodes.
-case LAST_RESTORE, SERVERS, HEALTH, TOP, SUBTREE -> access.permitsAnything();
+            case LAST_RESTORE, SERVERS, HEALTH, TOP, SUBTREE -> access.permitsAnything();
             case CHILDREN -> access.permitsChildrenOf(pathIn(argument));
             case CHANGES -> permitsSubtree(pathIn(argument));
             case KINDS -> List.of(argument.split("//", -1)).stream().allMatch(path -> permitsStatOf("/" + path));

@@ -43,7 +43,9 @@ public record RequestRules(
     /** Returns the call, or its replacement. */
     Call applyTo(Call call) {
         Call replaced = replace(call);
-        if (onlyReads && replaced instanceof Call.Operate operate && !operate.request().readsZnodes()) {
+        if (onlyReads
+                && replaced instanceof Call.Operate operate
+                && !operate.request().readsZnodes()) {
             return new Call.Refused(ErrorCode.NOT_READ_ONLY, false, Optional.of(replaced));
         }
         if (onlyReads && replaced.isWrite()) {

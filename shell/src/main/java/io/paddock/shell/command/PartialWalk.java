@@ -3,8 +3,8 @@ package io.paddock.shell.command;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.session.Detail;
+import io.paddock.shell.session.SubtreeReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -36,7 +36,8 @@ public final class PartialWalk {
     }
 
     /** Like {@link #read(String, Detail, Predicate)}, with a {@link Subtree#reader}. */
-    public NavigableMap<String, FetchedZnode> read(String root, SubtreeReader reader) throws KeeperException, InterruptedException {
+    public NavigableMap<String, FetchedZnode> read(String root, SubtreeReader reader)
+            throws KeeperException, InterruptedException {
         return Subtree.read(call, reader.skipping(path -> !path.equals(root) && skipped.add(path)), root);
     }
 

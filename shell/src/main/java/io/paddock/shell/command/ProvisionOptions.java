@@ -269,7 +269,11 @@ public final class ProvisionOptions {
     }
 
     public static void print(Invocation call, List<String> lines) {
-        lines.forEach(line -> printColoured(call.output(), line));
+        if (call.output().isDataDisplayed()) {
+            lines.forEach(line -> printColoured(call.output(), line));
+        } else {
+            call.output().lines(lines);
+        }
     }
 
     public static Marker marker(Invocation call, Scope scope, Plan plan, String revision) {

@@ -3,8 +3,8 @@ package io.paddock.shell.command;
 import io.paddock.provision.Original;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.HiddenAcl;
-import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.session.Detail;
+import io.paddock.shell.session.SubtreeReader;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
@@ -39,8 +39,10 @@ public final class Subtree {
     }
 
     /** Returns a reader that shows its progress. */
-    public static SubtreeReader reader(Invocation call, ZooKeeper zooKeeper, Detail detail, Predicate<String> isWanted) {
-        return new SubtreeReader(zooKeeper, detail, isWanted, count -> call.output().progress("Read " + count + " znodes"));
+    public static SubtreeReader reader(
+            Invocation call, ZooKeeper zooKeeper, Detail detail, Predicate<String> isWanted) {
+        return new SubtreeReader(
+                zooKeeper, detail, isWanted, count -> call.output().progress("Read " + count + " znodes"));
     }
 
     /**

@@ -4,7 +4,10 @@ import io.paddock.provision.text.Json;
 import io.paddock.provision.text.TerminalText;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
@@ -16,6 +19,7 @@ import java.util.function.Consumer;
  */
 public final class Output {
     private static final String CLEAR_LINE = "\u001b[K";
+    private static final int WRITE_CHARS = 32 << 10;
     private static final long PROGRESS_NANOS = 50_000_000;
     private static final long REMARK_NANOS = 10_000_000_000L;
 
@@ -47,6 +51,31 @@ public final class Output {
     public void line(String text) {
         endProgress();
         data.println(text);
+    }
+
+    /** Prints lines of data with few writes to the stream, each of which costs a system call. */
+    public void lines(Iterable<String> lines) {
+        List<String> part = new ArrayList<>();
+        long chars = 0;
+        for (String line : lines) {
+            part.add(line);
+            chars += line.length() + 1;
+            if (chars >= WRITE_CHARS) {
+                print(part);
+                chars = 0;
+            }
+        }
+        print(part);
+    }
+
+    private void print(List<String> part) {
+        if (data.isTerminal()) {
+            part.forEach(this::line);
+        } else if (!part.isEmpty()) {
+            bytes((String.join(System.lineSeparator(), part) + System.lineSeparator())
+                    .getBytes(StandardCharsets.UTF_8));
+        }
+        part.clear();
     }
 
     /** Prints a line of data, in this colour if a person is at a terminal. */

@@ -1,7 +1,6 @@
 package io.paddock.shell.session;
 
 import io.paddock.provision.tree.AclChange;
-import java.util.concurrent.CountDownLatch;
 import io.paddock.provision.tree.Content;
 import io.paddock.provision.tree.EnsembleIdentity;
 import io.paddock.provision.tree.HardQuota;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.apache.zookeeper.KeeperException;
@@ -64,10 +64,15 @@ public final class ClientTree implements Tree {
         for (int i = 0; i < outcomes.length; i++) {
             int at = i;
             AclChange change = changes.get(at);
-            client.setACL(change.path(), new ArrayList<>(change.acl()), change.version(), (code, _, _, _) -> {
-                outcomes[at] = KeeperException.Code.get(code);
-                pending.countDown();
-            }, null);
+            client.setACL(
+                    change.path(),
+                    new ArrayList<>(change.acl()),
+                    change.version(),
+                    (code, _, _, _) -> {
+                        outcomes[at] = KeeperException.Code.get(code);
+                        pending.countDown();
+                    },
+                    null);
         }
         pending.await();
         return List.of(outcomes);

@@ -51,7 +51,8 @@ final class PagedRead {
     }
 
     /** Returns nothing if the server does not offer pages. */
-    static Optional<PagedRead> offeredTo(ZooKeeper zooKeeper, Wanted wanted) throws KeeperException, InterruptedException {
+    static Optional<PagedRead> offeredTo(ZooKeeper zooKeeper, Wanted wanted)
+            throws KeeperException, InterruptedException {
         return Optional.ofNullable(ServerExtension.features(zooKeeper).get(SubtreeRequest.FEATURE))
                 .map(bytes -> Math.min(ServerExtension.replyBytesMax(zooKeeper) / 2, Integer.parseInt(bytes)))
                 .map(bytes -> new PagedRead((SizeCheckingClient) zooKeeper, wanted, bytes));
@@ -126,9 +127,12 @@ final class PagedRead {
         }
         Detail detail = wanted.detail();
         try {
-            return Optional.of(new Reading(root, new SubtreeRequest.Begin(serverRoot, depthMax, detail.hasData(), detail.hasAcl(), pageBytes)));
+            return Optional.of(new Reading(
+                    root,
+                    new SubtreeRequest.Begin(serverRoot, depthMax, detail.hasData(), detail.hasAcl(), pageBytes)));
         } catch (KeeperException.NoNodeException | KeeperException.NoAuthException unknownOrDenied) {
-            // The client has just moved to an older server, or no rule grants the root. Single requests show which it is.
+            // The client has just moved to an older server, or no rule grants the root. Single requests show which it
+            // is.
             return Optional.empty();
         }
     }
@@ -155,7 +159,10 @@ final class PagedRead {
             ByteArrayOutputStream records = new ByteArrayOutputStream();
             Optional<SubtreePage> page;
             do {
-                page = number == 0 ? first : askAgain(new SubtreeRequest.Next(id, number, unwanted.isEmpty() ? "" : client.serverPath(unwanted)));
+                page = number == 0
+                        ? first
+                        : askAgain(new SubtreeRequest.Next(
+                                id, number, unwanted.isEmpty() ? "" : client.serverPath(unwanted)));
                 first = Optional.empty();
                 number++;
                 if (page.isEmpty()) {
@@ -191,7 +198,8 @@ final class PagedRead {
         /** Returns nothing if the server has ended the reading. */
         private Optional<SubtreePage> ask(SubtreeRequest request) throws KeeperException, InterruptedException {
             try {
-                return Optional.of(SubtreePage.decode(ServerExtension.readReserved(client, "subtree/" + request.text())));
+                return Optional.of(
+                        SubtreePage.decode(ServerExtension.readReserved(client, "subtree/" + request.text())));
             } catch (KeeperException.OperationTimeoutException ended) {
                 return Optional.empty();
             } catch (KeeperException failed) {
@@ -244,7 +252,9 @@ final class PagedRead {
     }
 
     private boolean isComplete(SubtreeRecord record) {
-        return record.isListed() && (record.hasData() || !wanted.detail().hasData()) && (record.acl() != null || !wanted.detail().hasAcl());
+        return record.isListed()
+                && (record.hasData() || !wanted.detail().hasData())
+                && (record.acl() != null || !wanted.detail().hasAcl());
     }
 
     private FetchedZnode znode(String path, SubtreeRecord record) {
@@ -255,15 +265,26 @@ final class PagedRead {
                 Content.ofNullable(record.data()),
                 record.acl() == null ? List.of() : acl(record.acl()),
                 new Stat(
-                        stat.czxid(), stat.mzxid(), stat.ctimeMs(), stat.mtimeMs(), stat.version(), stat.cversion(), stat.aversion(),
-                        kind.isPersistent() ? stat.owner() : 0, stat.dataLength(), stat.numChildren(), stat.pzxid()),
+                        stat.czxid(),
+                        stat.mzxid(),
+                        stat.ctimeMs(),
+                        stat.mtimeMs(),
+                        stat.version(),
+                        stat.cversion(),
+                        stat.aversion(),
+                        kind.isPersistent() ? stat.owner() : 0,
+                        stat.dataLength(),
+                        stat.numChildren(),
+                        stat.pzxid()),
                 wanted.detail() == Detail.ALL ? kind : ZnodeKind.UNKNOWN);
     }
 
     /** Most znodes have the ACL of their predecessor, and share its list. */
     private List<ACL> acl(List<SavedAclEntry> entries) {
         if (!entries.equals(lastEntries)) {
-            lastAcl = List.copyOf(entries.stream().map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id()))).toList());
+            lastAcl = List.copyOf(entries.stream()
+                    .map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())))
+                    .toList());
         }
         lastEntries = entries;
         return lastAcl;

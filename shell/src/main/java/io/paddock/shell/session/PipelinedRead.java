@@ -57,7 +57,9 @@ final class PipelinedRead {
         isListing = wanted.depthMax() > 0 && !roots.isEmpty();
         // A leaf needs its watch too. Where a long listing can be read in pages, the stat must come first.
         listsAtOnce = isListing
-                && (watcherOrNull != null || (wanted.detail() == Detail.STAT && ServerExtension.withPages(zooKeeper).isEmpty()));
+                && (watcherOrNull != null
+                        || (wanted.detail() == Detail.STAT
+                                && ServerExtension.withPages(zooKeeper).isEmpty()));
         return each(roots);
     }
 
@@ -97,7 +99,8 @@ final class PipelinedRead {
     private void take(Visit visit) throws KeeperException, InterruptedException {
         if (visit.code == Code.OK && visit.lacksChildren()) {
             try {
-                visit.names = ServerExtension.longListing(zooKeeper, visit.path, visit.stat).orElse(null);
+                visit.names = ServerExtension.longListing(zooKeeper, visit.path, visit.stat)
+                        .orElse(null);
             } catch (KeeperException.NoNodeException | KeeperException.NoAuthException meanwhile) {
                 visit.code = meanwhile.code();
             }
@@ -109,7 +112,8 @@ final class PipelinedRead {
         if (visit.code == Code.OK) {
             found.add(new FetchedZnode(visit.path, visit.content, visit.acl, visit.stat));
             addChildren(visit);
-        } else if (visit.code != Code.NONODE && !(visit.code == Code.NOAUTH && wanted.skipsClosed().test(visit.path))) {
+        } else if (visit.code != Code.NONODE
+                && !(visit.code == Code.NOAUTH && wanted.skipsClosed().test(visit.path))) {
             throw KeeperException.create(visit.code, visit.path);
         }
     }
@@ -170,22 +174,32 @@ final class PipelinedRead {
             }
             Detail detail = wanted.detail();
             boolean lists = listsAtOnce && (watcherOrNull != null || depth < wanted.depthMax());
-            // The permission to change an ACL suffices for getACL, so another request must show that the znode is readable.
+            // The permission to change an ACL suffices for getACL, so another request must show that the znode is
+            // readable.
             boolean needsStat = !detail.hasData() && !lists;
-            answered = new CountDownLatch((detail.hasData() || needsStat ? 1 : 0) + (detail.hasAcl() ? 1 : 0) + (lists ? 1 : 0));
+            answered = new CountDownLatch(
+                    (detail.hasData() || needsStat ? 1 : 0) + (detail.hasAcl() ? 1 : 0) + (lists ? 1 : 0));
             if (detail.hasData()) {
-                zooKeeper.getData(path, watcherOrNull, (rc, _, _, bytes, its) -> {
-                    content = Content.ofNullable(bytes);
-                    settle(rc, its);
-                }, null);
+                zooKeeper.getData(
+                        path,
+                        watcherOrNull,
+                        (rc, _, _, bytes, its) -> {
+                            content = Content.ofNullable(bytes);
+                            settle(rc, its);
+                        },
+                        null);
             } else if (needsStat) {
                 zooKeeper.exists(path, watcherOrNull, (rc, _, _, its) -> settle(rc, its), null);
             }
             if (detail.hasAcl()) {
-                zooKeeper.getACL(path, new Stat(), (rc, _, _, list, its) -> {
-                    acl = list == null ? List.of() : list;
-                    settle(rc, its);
-                }, null);
+                zooKeeper.getACL(
+                        path,
+                        new Stat(),
+                        (rc, _, _, list, its) -> {
+                            acl = list == null ? List.of() : list;
+                            settle(rc, its);
+                        },
+                        null);
             }
             if (lists) {
                 list();
@@ -193,10 +207,14 @@ final class PipelinedRead {
         }
 
         private void list() {
-            zooKeeper.getChildren(path, watcherOrNull, (rc, _, _, children, its) -> {
-                names = children;
-                settle(rc, its);
-            }, null);
+            zooKeeper.getChildren(
+                    path,
+                    watcherOrNull,
+                    (rc, _, _, children, its) -> {
+                        names = children;
+                        settle(rc, its);
+                    },
+                    null);
         }
 
         /** Keeps the first error and the first stat, which is the one that fits the data. */

@@ -37,7 +37,7 @@ import org.apache.zookeeper.proto.WhoAmIResponse;
 @SuppressWarnings("try") // The client's close() may be interrupted.
 final class SizeCheckingClient extends GatedClient {
     private final ConnectSettings settings;
-private final Watcher watcher;
+    private final Watcher watcher;
 
     /** The longest request that a server has announced to accept. */
     private volatile int bytesAllowed;
@@ -45,13 +45,13 @@ private final Watcher watcher;
     SizeCheckingClient(ConnectSettings settings, Watcher watcher) throws IOException {
         super(settings, watcher);
         this.settings = settings;
-this.watcher = watcher;
-}
+        this.watcher = watcher;
+    }
 
-/** Returns the watcher of the session. */
-Watcher watcher() {
-return watcher;
-}
+    /** Returns the watcher of the session. */
+    Watcher watcher() {
+        return watcher;
+    }
 
     ConnectSettings settings() {
         return settings;

@@ -31,7 +31,11 @@ public final class SubtreeReader implements Tree.Reader {
 
     /** Creates a reader that skips unwanted subtrees, and reports how many znodes it has read. */
     public SubtreeReader(ZooKeeper zooKeeper, Detail detail, Predicate<String> isWanted, IntConsumer progress) {
-        this(zooKeeper, new Wanted(detail, SubtreeRequest.ANY_DEPTH, isWanted, path -> false, progress), true, Optional.empty());
+        this(
+                zooKeeper,
+                new Wanted(detail, SubtreeRequest.ANY_DEPTH, isWanted, path -> false, progress),
+                true,
+                Optional.empty());
     }
 
     private SubtreeReader(ZooKeeper zooKeeper, Wanted wanted, boolean usesPages, Optional<Watcher> watcher) {
@@ -77,12 +81,14 @@ public final class SubtreeReader implements Tree.Reader {
     }
 
     /** Like {@link #read}, but returns nothing unless the server shows the subtree as of one zxid. */
-    public Optional<NavigableMap<String, FetchedZnode>> readOneMoment(String root) throws KeeperException, InterruptedException {
+    public Optional<NavigableMap<String, FetchedZnode>> readOneMoment(String root)
+            throws KeeperException, InterruptedException {
         Optional<NavigableMap<String, FetchedZnode>> found = readPages(root);
         return found.isPresent() ? Optional.of(withRoot(root, found.get())) : found;
     }
 
-    private static NavigableMap<String, FetchedZnode> withRoot(String root, NavigableMap<String, FetchedZnode> found) throws KeeperException {
+    private static NavigableMap<String, FetchedZnode> withRoot(String root, NavigableMap<String, FetchedZnode> found)
+            throws KeeperException {
         if (found.isEmpty()) {
             throw KeeperException.create(KeeperException.Code.NONODE, root);
         }
@@ -90,23 +96,31 @@ public final class SubtreeReader implements Tree.Reader {
     }
 
     @Override
-    public NavigableMap<String, FetchedZnode> readSubtrees(Collection<String> roots) throws KeeperException, InterruptedException {
+    public NavigableMap<String, FetchedZnode> readSubtrees(Collection<String> roots)
+            throws KeeperException, InterruptedException {
         // Each reading takes a round trip, whereas the requests for many small subtrees travel together.
-        Optional<NavigableMap<String, FetchedZnode>> found = roots.size() == 1 ? readPages(roots.iterator().next()) : Optional.empty();
+        Optional<NavigableMap<String, FetchedZnode>> found =
+                roots.size() == 1 ? readPages(roots.iterator().next()) : Optional.empty();
         return found.isPresent() ? found.get() : new PipelinedRead(zooKeeper, wanted, watcher).subtrees(roots);
     }
 
-    private Optional<NavigableMap<String, FetchedZnode>> readPages(String root) throws KeeperException, InterruptedException {
-        Optional<PagedRead> pages = usesPages && wanted.depthMax() > 0 ? PagedRead.offeredTo(zooKeeper, wanted) : Optional.empty();
+    private Optional<NavigableMap<String, FetchedZnode>> readPages(String root)
+            throws KeeperException, InterruptedException {
+        Optional<PagedRead> pages =
+                usesPages && wanted.depthMax() > 0 ? PagedRead.offeredTo(zooKeeper, wanted) : Optional.empty();
         return pages.isPresent() ? pages.get().subtree(root) : Optional.empty();
     }
 
     @Override
-    public NavigableMap<String, FetchedZnode> readEach(Collection<String> paths) throws KeeperException, InterruptedException {
-        Optional<PagedRead> pages = usesPages && paths.size() >= MANY_ZNODES ? PagedRead.offeredTo(zooKeeper, wanted) : Optional.empty();
-        NavigableMap<String, FetchedZnode> found = pages.isPresent() ? pages.get().some(paths) : new TreeMap<>(ZnodePaths.ORDER);
+    public NavigableMap<String, FetchedZnode> readEach(Collection<String> paths)
+            throws KeeperException, InterruptedException {
+        Optional<PagedRead> pages =
+                usesPages && paths.size() >= MANY_ZNODES ? PagedRead.offeredTo(zooKeeper, wanted) : Optional.empty();
+        NavigableMap<String, FetchedZnode> found =
+                pages.isPresent() ? pages.get().some(paths) : new TreeMap<>(ZnodePaths.ORDER);
         if (found.size() < paths.size()) {
-            List<String> rest = paths.stream().filter(path -> !found.containsKey(path)).toList();
+            List<String> rest =
+                    paths.stream().filter(path -> !found.containsKey(path)).toList();
             found.putAll(new PipelinedRead(zooKeeper, wanted, watcher).each(rest));
         }
         return found;

@@ -11,4 +11,5 @@ import java.util.function.Predicate;
  * @param skipsClosed is asked for each znode that the session may not read. Unless it accepts the path, the read fails
  * @param progress gets the number of znodes so far
  */
-record Wanted(Detail detail, int depthMax, Predicate<String> paths, Predicate<String> skipsClosed, IntConsumer progress) {}
+record Wanted(
+        Detail detail, int depthMax, Predicate<String> paths, Predicate<String> skipsClosed, IntConsumer progress) {}

@@ -1,15 +1,15 @@
 package io.paddock.server.admin.operations;
 
-import io.paddock.server.request.subtree.SubtreeReading;
-import io.paddock.subtree.SubtreeRequest;
 import io.paddock.command.EnsembleFormat;
 import io.paddock.server.config.ServerConfig;
 import io.paddock.server.process.ProductVersion;
 import io.paddock.server.request.read.ServerFeatures;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.subtree.SubtreeReading;
 import io.paddock.server.request.wire.OperatorPaths;
 import io.paddock.server.security.rules.AccessControl;
 import io.paddock.server.storage.past.PastKeeper;
+import io.paddock.subtree.SubtreeRequest;
 import java.util.HexFormat;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -54,7 +54,7 @@ public final class Features {
         features.put("sequence.raise", "true");
         features.put("server.id", String.valueOf(id));
         features.put(SubtreeRequest.FEATURE, String.valueOf(SubtreeReading.PAGE_BYTES));
-features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));
+        features.put("ttl", String.valueOf(config.znodes().extendedTypesEnabled()));
         features.put("znode.kinds", String.valueOf(ZnodeKinds.PATHS_MAX));
         return features;
     }

@@ -38,9 +38,9 @@ public final class Operations implements OperatorActions {
      *
      * @param worker has one thread
      * @param health checks the health, which must not wait behind a request that waits for a disk
- * @param subtrees reads subtrees, which any client may keep busy
- */
-public record Threads(Executor worker, Executor health, Executor subtrees) {}
+     * @param subtrees reads subtrees, which any client may keep busy
+     */
+    public record Threads(Executor worker, Executor health, Executor subtrees) {}
 
     /** Runs one kind of request. */
     @FunctionalInterface
@@ -57,7 +57,7 @@ public record Threads(Executor worker, Executor health, Executor subtrees) {}
     private final OperatorSettings settings;
     private final Executor worker;
     private final Executor health;
-private final Executor subtrees;
+    private final Executor subtrees;
     private final Function<ReservedRequest, Handler> handlers;
     private final AuditLog audit;
     private final OptionalWork answering = new OptionalWork("answer a request on a reserved path");
@@ -75,7 +75,7 @@ private final Executor subtrees;
         this.settings = settings;
         this.worker = threads.worker();
         this.health = threads.health();
-this.subtrees = threads.subtrees();
+        this.subtrees = threads.subtrees();
         this.handlers = handlers;
         this.audit = audit;
     }
@@ -98,11 +98,12 @@ this.subtrees = threads.subtrees();
             rights.accept(identities, sender -> worker.execute(() -> then.accept(run(wanted, sender))));
         } else {
             Executor thread = switch (wanted.request()) {
-case HEALTH -> health;
-case SUBTREE -> subtrees;
-default -> worker;
-};
-            thread.execute(() -> then.accept(run(wanted, Sender.of(identities, Rights.NONE).in(session))));
+                case HEALTH -> health;
+                case SUBTREE -> subtrees;
+                default -> worker;
+            };
+            thread.execute(() ->
+                    then.accept(run(wanted, Sender.of(identities, Rights.NONE).in(session))));
         }
     }
 
@@ -149,7 +150,9 @@ default -> worker;
                     HEALTH,
                     TOP,
                     CHILDREN,
-                    KINDS, SUBTREE, PAST,
+                    KINDS,
+                    SUBTREE,
+                    PAST,
                     PURGE,
                     PURGE_STATUS,
                     CHANGES,

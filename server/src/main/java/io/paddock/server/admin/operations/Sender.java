@@ -20,7 +20,6 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
         this(identities, rights, grant, 0);
     }
 
-
     /** The reason for which a client is an operator, with its name in the audit log. */
     public enum Rights {
         NONE("none"),
@@ -48,10 +47,10 @@ public record Sender(List<Identity> identities, Rights rights, Optional<Grant> g
     }
 
     Sender in(long ownSession) {
-return new Sender(identities, rights, grant, ownSession);
-}
+        return new Sender(identities, rights, grant, ownSession);
+    }
 
-/** Returns whether the client is an operator. */
+    /** Returns whether the client is an operator. */
     public boolean isOperator() {
         return rights != Rights.NONE;
     }

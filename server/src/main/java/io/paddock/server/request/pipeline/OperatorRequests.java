@@ -90,7 +90,7 @@ final class OperatorRequests {
 
     /** Continues a request on a reserved path. Only for the event loop. */
     private void endOperation(PendingRequest operation, OperatorActions.Next next, Runnable done) {
- if (next instanceof OperatorActions.Write write) {
+        if (next instanceof OperatorActions.Write write) {
             PendingRequest admitted = new PendingRequest(
                     client,
                     operation.xid(),
@@ -104,8 +104,8 @@ final class OperatorRequests {
             reply(operation, (OperatorActions.Answer) next);
         }
         done.run();
-link.opened();
-link.flush();
+        link.opened();
+        link.flush();
     }
 
     private void reply(PendingRequest operation, OperatorActions.Answer answer) {

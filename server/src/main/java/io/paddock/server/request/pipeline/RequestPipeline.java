@@ -96,8 +96,8 @@ public final class RequestPipeline implements ConnectedClient {
                 new RequestQueue.Parts(parts.state(), parts.loader(), parts.budget()),
                 new ClientReads(this, parts.state(), parts.features(), parts.statistics()),
                 link,
-(read, done) -> operatorRequests().operate(read, done),
-this::look,
+                (read, done) -> operatorRequests().operate(read, done),
+                this::look,
                 this::abandon);
         this.lasting = new RetainedMemory(parts.state(), parts.budget(), parts.statistics(), this);
         this.longReplies = parts.longReplies().new OfConnection();

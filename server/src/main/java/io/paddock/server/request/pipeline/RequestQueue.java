@@ -1,7 +1,5 @@
 package io.paddock.server.request.pipeline;
 
-import io.paddock.server.request.wire.Call;
-import java.util.function.BiConsumer;
 import io.paddock.budget.HeldMemory;
 import io.paddock.budget.MemoryBudget;
 import io.paddock.server.request.PendingRequest;
@@ -11,6 +9,7 @@ import io.paddock.server.request.read.ClientReads;
 import io.paddock.server.request.read.ReadPaths;
 import io.paddock.server.request.read.RecordLoader;
 import io.paddock.server.request.state.PublishedState;
+import io.paddock.server.request.wire.Call;
 import io.paddock.store.ColdKey;
 import io.paddock.store.LoadControl;
 import io.paddock.store.ReadView;
@@ -20,6 +19,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -50,8 +50,8 @@ final class RequestQueue {
 
     private static final int AHEAD_MAX = 32;
 
-/** The memory for a page of znodes at a reserved path. */
-private static final int PAGE_BYTES = 512 << 10;
+    /** The memory for a page of znodes at a reserved path. */
+    private static final int PAGE_BYTES = 512 << 10;
 
     /** A load may bring this much of ACLs and names without reserved memory. */
     private static final int UNRESERVED_BYTES_MAX = 2 << 20;
@@ -60,7 +60,7 @@ private static final int PAGE_BYTES = 512 << 10;
     private final ClientReads reads;
     private final ClientLink link;
     private final BiConsumer<PendingRequest, Runnable> operations;
-private final Runnable onAnswered;
+    private final Runnable onAnswered;
     private final Consumer<String> onFailure;
     private final Deque<PendingRequest> queue = new ArrayDeque<>();
 
@@ -91,8 +91,14 @@ private final Runnable onAnswered;
      * @param onAnswered runs, with the lock held, after reads were answered that had waited for the disk or for memory
      * @param onFailure closes this queue and the connection, for a reason
      */
-    RequestQueue(Parts parts, ClientReads reads, ClientLink link, BiConsumer<PendingRequest, Runnable> operations, Runnable onAnswered, Consumer<String> onFailure) {
-this.operations = operations;
+    RequestQueue(
+            Parts parts,
+            ClientReads reads,
+            ClientLink link,
+            BiConsumer<PendingRequest, Runnable> operations,
+            Runnable onAnswered,
+            Consumer<String> onFailure) {
+        this.operations = operations;
         this.onFailure = onFailure;
         this.onAnswered = onAnswered;
         this.parts = parts;
@@ -174,7 +180,7 @@ this.operations = operations;
         StateStore store = parts.state().store();
         for (PendingRequest head = queue.peek(); portionLeft > 0 && isAnswerable(head); head = queue.peek()) {
             if (head.call() instanceof Call.Operate operate) {
-beginOperation(head, operate);
+                beginOperation(head, operate);
                 break;
             }
             UnloadedRecords missing = reads.answer(link.renewed(head), store.view(), OptionalLong.empty());
@@ -192,7 +198,8 @@ beginOperation(head, operate);
 
     /** A read at a reserved path leaves the queue before its reply, because the connection takes no later request until then. */
     private void beginOperation(PendingRequest read, Call.Operate operate) {
-        if (operate.request().readsZnodes() && roomFor(Math.min(PAGE_BYTES, parts.budget().replyBytesMax())) == Room.LATER) {
+        if (operate.request().readsZnodes()
+                && roomFor(Math.min(PAGE_BYTES, parts.budget().replyBytesMax())) == Room.LATER) {
             return;
         }
         long held = room;

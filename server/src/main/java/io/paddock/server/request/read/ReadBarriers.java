@@ -41,7 +41,9 @@ public final class ReadBarriers {
             return join(request.withCall(new Call.Sync(sync.path(), false)), readIndex.get(), client);
         }
         // An operator who has changed something at one server expects to find it at the next.
-        boolean isOfEnsemble = request.call() instanceof Call.Operate operate && !operate.isWrite() && !operate.request().readsZnodes();
+        boolean isOfEnsemble = request.call() instanceof Call.Operate operate
+                && !operate.isWrite()
+                && !operate.request().readsZnodes();
         if (isOfEnsemble || (isLinearizable && showsTree(request.call()))) {
             return join(request, readIndex.get(), client);
         }
@@ -72,7 +74,9 @@ public final class ReadBarriers {
             case EXISTS, GET_DATA, GET_CHILDREN, GET_ACL, COUNT_DESCENDANTS, GET_EPHEMERALS, MULTI_READ, QUERIES ->
                 true;
             case OPERATE -> ((Call.Operate) call).request().readsZnodes();
-case WRITE, SYNC, RECONFIG,
+            case WRITE,
+                    SYNC,
+                    RECONFIG,
                     WHO_AM_I,
                     CONSTANT,
                     SET_WATCHES,

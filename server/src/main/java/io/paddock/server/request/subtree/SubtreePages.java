@@ -49,7 +49,8 @@ public final class SubtreePages {
     public Bytes read(String argument, long session, List<Identity> identities) throws ReadingException {
         SubtreePage page = switch (SubtreeRequest.parse(argument).orElseThrow(SubtreePages::invalid)) {
             case SubtreeRequest.Begin begin -> begin(begin, session, identities);
-            case SubtreeRequest.Next next -> find(next.id(), session, identities).page(next.number(), next.unwanted());
+            case SubtreeRequest.Next next ->
+                find(next.id(), session, identities).page(next.number(), next.unwanted());
             case SubtreeRequest.End end -> {
                 Cursor cursor = find(end.id(), session, identities);
                 cursor.close();
@@ -73,7 +74,8 @@ public final class SubtreePages {
         return new ReadingException(ErrorCode.BAD_ARGUMENTS, "the request for a subtree is invalid");
     }
 
-    private SubtreePage begin(SubtreeRequest.Begin wanted, long session, List<Identity> identities) throws ReadingException {
+    private SubtreePage begin(SubtreeRequest.Begin wanted, long session, List<Identity> identities)
+            throws ReadingException {
         if (!ZnodePath.isLegal(wanted.root())) {
             throw invalid();
         }
@@ -179,8 +181,17 @@ public final class SubtreePages {
 
     private static SubtreeRecord.Stat stat(ZnodeStat stat) {
         return new SubtreeRecord.Stat(
-                stat.czxid(), stat.mzxid(), stat.ctimeMs(), stat.mtimeMs(), stat.version(), stat.cversion(), stat.aversion(),
-                stat.owner(), stat.dataLength(), stat.numChildren(), stat.pzxid());
+                stat.czxid(),
+                stat.mzxid(),
+                stat.ctimeMs(),
+                stat.mtimeMs(),
+                stat.version(),
+                stat.cversion(),
+                stat.aversion(),
+                stat.owner(),
+                stat.dataLength(),
+                stat.numChildren(),
+                stat.pzxid());
     }
 
     private static List<SavedAclEntry> acl(List<AclEntry> entries) {

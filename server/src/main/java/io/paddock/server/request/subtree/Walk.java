@@ -49,7 +49,7 @@ final class Walk {
     private boolean hasDeniedParent;
 
     private String unwanted = "";
- private boolean isDone;
+    private boolean isDone;
 
     Walk(FrozenTree tree, Selection selection, List<Identity> identities, ClientAccess access) {
         this.tree = tree;
@@ -85,7 +85,11 @@ final class Walk {
 
     /** Returns the length of the paths that the walk holds. */
     long heldChars() {
-        return (long) selection.root().length() + selection.afterName().length() + after.length() + listable.length() + unwanted.length();
+        return (long) selection.root().length()
+                + selection.afterName().length()
+                + after.length()
+                + listable.length()
+                + unwanted.length();
     }
 
     /** Returns the next znodes. Only a page with a single znode exceeds the limit. */
@@ -185,9 +189,9 @@ final class Walk {
         boolean mayRead = mayRead(znode);
         hasDeniedParent |= !mayRead && znode.stat().numChildren() > 0;
         if (!mayRead) {
- access.deniedByAcl(Permission.READ, path);
-}
-boolean isReadable = (access.isUnrestricted() || access.permitsChildrenOf(path)) && mayRead;
+            access.deniedByAcl(Permission.READ, path);
+        }
+        boolean isReadable = (access.isUnrestricted() || access.permitsChildrenOf(path)) && mayRead;
         Optional<List<AclEntry>> acl = wantsAcls ? aclOf(path, znode) : Optional.empty();
         return new Member(
                 path,

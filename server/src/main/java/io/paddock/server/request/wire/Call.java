@@ -137,11 +137,11 @@ public sealed interface Call {
         @Override
         public Kind kind() {
             return Kind.OPERATE;
-}
+        }
 
-@Override
-public boolean isWrite() {
-return !request.isReading();
+        @Override
+        public boolean isWrite() {
+            return !request.isReading();
         }
     }
 

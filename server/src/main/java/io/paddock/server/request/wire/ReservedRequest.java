@@ -32,7 +32,7 @@ public enum ReservedRequest {
     TOP(Verb.GET, "top", Senders.ALL),
     CHILDREN(Verb.GET, "children", Senders.ALL),
     KINDS(Verb.GET, "kinds", Senders.ALL),
-SUBTREE(Verb.GET, "subtree", Senders.ALL),
+    SUBTREE(Verb.GET, "subtree", Senders.ALL),
     CHANGES(Verb.GET, "changes", Senders.ALL),
     DELETE_TREE(Verb.OTHER, "tree", Senders.ALL);
 

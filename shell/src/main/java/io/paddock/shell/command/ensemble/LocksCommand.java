@@ -12,9 +12,9 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.command.Table;
 import io.paddock.shell.outcome.ExitStatus;
+import io.paddock.shell.session.Detail;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.session.SubtreeReader;
-import io.paddock.shell.session.Detail;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -121,10 +121,8 @@ public final class LocksCommand implements ShellCommand {
     private static Map<String, FetchedZnode> withChildren(Invocation call, String parent)
             throws KeeperException, InterruptedException {
         try {
-            return new SubtreeReader(
-                            call.zooKeeper(),
-                            Detail.STAT,
-                            any -> true, count -> {}).toDepth(1)
+            return new SubtreeReader(call.zooKeeper(), Detail.STAT, any -> true, count -> {})
+                    .toDepth(1)
                     .readSubtrees(List.of(parent));
         } catch (KeeperException.NoAuthException closed) {
             call.output()

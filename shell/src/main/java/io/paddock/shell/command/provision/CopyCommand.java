@@ -1,6 +1,5 @@
 package io.paddock.shell.command.provision;
 
-import io.paddock.shell.session.Detail;
 import io.paddock.provision.Apply;
 import io.paddock.provision.DesiredTree;
 import io.paddock.provision.Marker;
@@ -24,7 +23,7 @@ import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.ClientTree;
-import io.paddock.shell.session.SubtreeReader;
+import io.paddock.shell.session.Detail;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -105,7 +104,11 @@ public final class CopyCommand implements ShellCommand {
         if (isMove() && (from.path().equals("/") || ZnodePaths.isWithin("/zookeeper", from.path()))) {
             throw ShellFailure.refused("Cannot move " + from.shown() + "; copy it with 'cp -r'");
         }
-        NavigableMap<String, FetchedZnode> read = Subtree.read(call, Subtree.reader(call, from.zooKeeper(), Detail.ALL, path -> !ZnodePaths.isWithin("/zookeeper", path)).toDepth(isRecursive ? Integer.MAX_VALUE : 0), from.path());
+        NavigableMap<String, FetchedZnode> read = Subtree.read(
+                call,
+                Subtree.reader(call, from.zooKeeper(), Detail.ALL, path -> !ZnodePaths.isWithin("/zookeeper", path))
+                        .toDepth(isRecursive ? Integer.MAX_VALUE : 0),
+                from.path());
         if (!isRecursive && read.get(from.path()).stat().getNumChildren() > 0) {
             throw ShellFailure.refused(from.shown() + " has children; add -r to include them");
         }

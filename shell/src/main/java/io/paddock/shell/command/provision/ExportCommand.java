@@ -1,7 +1,5 @@
 package io.paddock.shell.command.provision;
 
-import io.paddock.shell.session.SubtreeReader;
-import java.util.NavigableMap;
 import io.paddock.past.Moment;
 import io.paddock.provision.Declaration;
 import io.paddock.provision.DirectoryExport;
@@ -24,6 +22,7 @@ import io.paddock.shell.outcome.FileFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.Detail;
+import io.paddock.shell.session.SubtreeReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +31,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -92,7 +92,11 @@ public final class ExportCommand implements ShellCommand {
                 markers = Markers.of(read).andAbove(new ClientTree(place.zooKeeper()), place.path());
             }
             if (record.isPresent()) {
-                markers.and(Subtree.read(call, Subtree.reader(call, place.zooKeeper(), Detail.DATA, any -> true).toDepth(0), record.get())
+                markers.and(Subtree.read(
+                                call,
+                                Subtree.reader(call, place.zooKeeper(), Detail.DATA, any -> true)
+                                        .toDepth(0),
+                                record.get())
                         .get(record.get()));
             }
             export(call, place.path(), read, markers);
@@ -151,7 +155,8 @@ public final class ExportCommand implements ShellCommand {
                 call.value("--record").map(call::absolute).orElse(""));
     }
 
-    private static Collection<FetchedZnode> read(Invocation call, Place place) throws KeeperException, InterruptedException {
+    private static Collection<FetchedZnode> read(Invocation call, Place place)
+            throws KeeperException, InterruptedException {
         Optional<NavigableMap<String, FetchedZnode>> moment;
         try {
             moment = reader(call, place).readOneMoment(place.path());

@@ -7,9 +7,9 @@ import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.Place;
 import io.paddock.shell.command.Subtree;
+import io.paddock.shell.session.Detail;
 import io.paddock.shell.session.ShellSession;
 import io.paddock.shell.session.SubtreeReader;
-import io.paddock.shell.session.Detail;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -103,7 +103,9 @@ final class MirrorSource {
             listed.addAll(changed);
         }
         NavigableMap<String, FetchedZnode> found = listingReader(
-                        path -> !known.containsKey(path) && !listed.contains(path), count -> {}).withoutPages().readSubtrees(listed);
+                        path -> !known.containsKey(path) && !listed.contains(path), count -> {})
+                .withoutPages()
+                .readSubtrees(listed);
         listed.addAll(found.keySet());
         Set<String> paths = new HashSet<>(changed);
         paths.addAll(listed);

@@ -1,19 +1,19 @@
 package io.paddock.shell.command.znode;
 
-import io.paddock.shell.session.ClientTree;
-import io.paddock.provision.tree.Batches;
-import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.Permissions;
 import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.tree.AclText;
+import io.paddock.provision.tree.Batches;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.HiddenAcl;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Colour;
 import io.paddock.shell.output.Output;
-import io.paddock.shell.session.SubtreeReader;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.Detail;
+import io.paddock.shell.session.SubtreeReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs;
@@ -123,8 +121,7 @@ final class AclPlan {
         boolean isStopped = false;
         try {
             for (List<FetchedZnode> group : Batches.groups(changed)) {
-                Map<String, Code> codes =
-                        writePart(zooKeeper, group);
+                Map<String, Code> codes = writePart(zooKeeper, group);
                 done += Collections.frequency(codes.values(), Code.OK);
                 output.progress("Changed " + done + " of " + count(size()));
                 check(codes);
@@ -150,7 +147,8 @@ final class AclPlan {
         for (FetchedZnode znode : planned) {
             FetchedZnode now = current.get(znode.path());
             if (now != null && now.acl().equals(znode.acl())) {
-                changes.add(new AclChange(znode.path(), edit.applyTo(znode.acl()), znode.stat().getAversion()));
+                changes.add(new AclChange(
+                        znode.path(), edit.applyTo(znode.acl()), znode.stat().getAversion()));
             } else {
                 codes.put(znode.path(), now == null ? Code.NONODE : Code.BADVERSION);
             }

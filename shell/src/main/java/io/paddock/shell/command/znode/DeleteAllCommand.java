@@ -9,8 +9,8 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.session.Detail;
+import io.paddock.shell.session.ServerExtension;
 import java.util.Collection;
 import org.apache.zookeeper.KeeperException;
 

@@ -67,7 +67,7 @@ public final class DuCommand implements ShellCommand {
                                             children.stream().map(Usage::json).toList())));
             return;
         }
-        children.forEach(usage -> call.output().line(usage.text()));
+        call.output().lines(children.stream().map(Usage::text).toList());
         call.output().line(sum.text());
     }
 

@@ -48,7 +48,7 @@ public final class FindCommand implements ShellCommand {
         if (call.output().isJson()) {
             call.output().json(Json.object("paths", Json.strings(paths)));
         } else {
-            paths.forEach(call.output()::line);
+            call.output().lines(paths);
         }
         walk.finish();
     }

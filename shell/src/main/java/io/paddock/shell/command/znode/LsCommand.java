@@ -1,11 +1,5 @@
 package io.paddock.shell.command.znode;
 
-import io.paddock.shell.session.SubtreeReader;
-import io.paddock.shell.session.Detail;
-import io.paddock.shell.command.Subtree;
-import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.paddock.past.Moment;
 import io.paddock.past.PastQuery;
 import io.paddock.provision.text.Json;
@@ -15,17 +9,19 @@ import io.paddock.shell.command.PartialWalk;
 import io.paddock.shell.command.PastRequest;
 import io.paddock.shell.command.PastSubtree;
 import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.output.StatText;
+import io.paddock.shell.session.Detail;
 import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.session.ShellWatchKind;
-import java.util.ArrayDeque;
+import io.paddock.shell.session.SubtreeReader;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.Deque;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
@@ -90,7 +86,7 @@ public final class LsCommand implements ShellCommand {
             return;
         }
         printPaths(call, path, list(call, path, past.listed(), false));
-}
+    }
 
     private void print(Invocation call, String path, Listing listing) {
         List<String> children = listing.names().stream().sorted().toList();
@@ -100,7 +96,7 @@ public final class LsCommand implements ShellCommand {
             call.output().json(isWithStat ? json.and("stat", StatText.json(listing.stat())) : json);
         } else {
             if (call.has("-1")) {
-                children.forEach(call.output()::line);
+                call.output().lines(children);
             } else {
                 call.output().line("[" + String.join(", ", children) + "]");
             }
@@ -133,7 +129,8 @@ public final class LsCommand implements ShellCommand {
         call.zooKeeper().getData(root, isWatching, new Stat());
         PartialWalk walk = new PartialWalk(call);
         SubtreeReader reader = Subtree.reader(call, call.zooKeeper(), Detail.STAT, any -> true);
-        List<String> paths = new ArrayList<>(walk.read(root, isWatching ? reader.watching() : reader).keySet());
+        List<String> paths = new ArrayList<>(
+                walk.read(root, isWatching ? reader.watching() : reader).keySet());
         // The listing of its parent shows the name of a closed znode.
         paths.addAll(walk.skipped());
         List<String> listed = list(call, root, paths, isWatching);
@@ -152,13 +149,14 @@ public final class LsCommand implements ShellCommand {
         Map<String, List<String>> byParent = new LinkedHashMap<>();
         for (String path : paths.stream().sorted(ZnodePaths.ORDER).toList()) {
             if (!path.equals(root)) {
-                byParent.computeIfAbsent(ZnodePaths.parent(path), _ -> new ArrayList<>()).add(path);
+                byParent.computeIfAbsent(ZnodePaths.parent(path), _ -> new ArrayList<>())
+                        .add(path);
             }
         }
         List<String> listed = new ArrayList<>(List.of(root));
         byParent.values().forEach(listed::addAll);
         if (!call.output().isJson()) {
-            listed.forEach(call.output()::line);
+            call.output().lines(listed);
         }
         if (isWatching) {
             listed.forEach(path -> call.session().watching(path, ShellWatchKind.CHILDREN));

@@ -12,8 +12,8 @@ import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.session.ServerExtension;
 import io.paddock.shell.session.Detail;
+import io.paddock.shell.session.ServerExtension;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -140,7 +140,10 @@ public final class RemoveCommand implements ShellCommand {
             return count.getAsInt();
         }
         Collection<FetchedZnode> znodes = Subtree.read(
-                        call, Subtree.reader(call, place.zooKeeper(), Detail.STAT, any -> true).toDepth(isRecursive ? Integer.MAX_VALUE : 0), place.path())
+                        call,
+                        Subtree.reader(call, place.zooKeeper(), Detail.STAT, any -> true)
+                                .toDepth(isRecursive ? Integer.MAX_VALUE : 0),
+                        place.path())
                 .values();
         new SubtreeRemoval(call).write(place.zooKeeper(), SubtreeRemoval.removing(List.copyOf(znodes)), "Removed");
         return znodes.size();

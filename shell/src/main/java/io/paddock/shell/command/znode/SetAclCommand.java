@@ -1,10 +1,9 @@
 package io.paddock.shell.command.znode;
 
-import io.paddock.shell.session.ClientTree;
-import io.paddock.provision.tree.Batches;
-import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.text.Json;
+import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.tree.AclText;
+import io.paddock.provision.tree.Batches;
 import io.paddock.shell.command.DoubtfulPath;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
@@ -14,6 +13,7 @@ import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.StatText;
+import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.Detail;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,11 +64,13 @@ public final class SetAclCommand implements ShellCommand {
                 Subtree.read(call, call.zooKeeper(), path, Detail.STAT).keySet();
         int done = 0;
         ClientTree tree = new ClientTree(call.zooKeeper());
-        for (List<AclChange> group : Batches.groups(paths.stream().map(one -> new AclChange(one, acl, version)).toList())) {
+        for (List<AclChange> group : Batches.groups(
+                paths.stream().map(one -> new AclChange(one, acl, version)).toList())) {
             List<KeeperException.Code> outcomes = tree.setAcls(group);
             for (int at = 0; at < group.size(); at++) {
                 if (outcomes.get(at) != KeeperException.Code.OK) {
-                    failures.add(KeeperFailures.of(KeeperException.create(outcomes.get(at), group.get(at).path())));
+                    failures.add(KeeperFailures.of(KeeperException.create(
+                            outcomes.get(at), group.get(at).path())));
                     call.output().remark(failures.getLast().getMessage());
                 }
             }

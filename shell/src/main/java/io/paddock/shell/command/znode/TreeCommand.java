@@ -1,12 +1,12 @@
 package io.paddock.shell.command.znode;
 
-import io.paddock.shell.command.Subtree;
 import io.paddock.provision.text.Json;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PartialWalk;
 import io.paddock.shell.command.ShellCommand;
+import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.session.Detail;
@@ -35,8 +35,9 @@ public final class TreeCommand implements ShellCommand {
         String root = call.pathOrHere(0);
         int depthMax = call.intValue("-L", Integer.MAX_VALUE);
         PartialWalk walk = new PartialWalk(call);
-        NavigableMap<String, FetchedZnode> znodes =
-                walk.read(root, Subtree.reader(call, call.zooKeeper(), Detail.STAT, any -> true).toDepth(depthMax));
+        NavigableMap<String, FetchedZnode> znodes = walk.read(
+                root,
+                Subtree.reader(call, call.zooKeeper(), Detail.STAT, any -> true).toDepth(depthMax));
         if (call.output().isJson()) {
             call.output()
                     .json(Json.array(
@@ -54,16 +55,18 @@ public final class TreeCommand implements ShellCommand {
         znodes.keySet().forEach(path -> lastChildren.put(ZnodePaths.parent(path), path));
         // The prefix of the lines below the latest znode of each level.
         List<String> margins = new ArrayList<>(List.of(""));
+        List<String> lines = new ArrayList<>();
         int rootDepth = ZnodePaths.depth(root);
         for (FetchedZnode znode : znodes.tailMap(root, false).values()) {
             String path = znode.path();
             int level = ZnodePaths.depth(path) - rootDepth;
             boolean isLast = path.equals(lastChildren.get(ZnodePaths.parent(path)));
             String margin = margins.get(level - 1);
-            call.output().line(margin + (isLast ? "└── " : "├── ") + ZnodePaths.name(path) + remark(call, znode));
+            lines.add(margin + (isLast ? "└── " : "├── ") + ZnodePaths.name(path) + remark(call, znode));
             margins.subList(level, margins.size()).clear();
             margins.add(margin + (isLast ? "    " : "│   "));
         }
+        call.output().lines(lines);
     }
 
     private static String remark(Invocation call, FetchedZnode znode) {

@@ -5,8 +5,8 @@ import io.paddock.shell.command.znode.KnownZnodes.Gap;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
 import io.paddock.shell.output.Output;
-import io.paddock.shell.session.SubtreeReader;
 import io.paddock.shell.session.Detail;
+import io.paddock.shell.session.SubtreeReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,7 +63,8 @@ final class WatchScan {
         Set<String> closedNow = new TreeSet<>();
         known.beginScan();
         Detail detail = isRecursive ? Detail.ACL : Detail.STAT;
-        Map<String, FetchedZnode> read = new SubtreeReader(zooKeeper, detail, any -> true, count -> {}).toDepth(isRecursive ? Integer.MAX_VALUE : 0)
+        Map<String, FetchedZnode> read = new SubtreeReader(zooKeeper, detail, any -> true, count -> {})
+                .toDepth(isRecursive ? Integer.MAX_VALUE : 0)
                 .skipping(path -> !path.equals(root) && closedNow.add(path))
                 .readSubtrees(List.of(root));
         KnownZnodes.Findings findings = known.endScan(read, closedNow, gap);

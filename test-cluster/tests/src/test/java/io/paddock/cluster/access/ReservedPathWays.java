@@ -1,7 +1,5 @@
 package io.paddock.cluster.access;
 
-import io.paddock.subtree.SubtreeRecords;
-import io.paddock.subtree.SubtreePage;
 import static io.paddock.cluster.access.ClientPortWays.NO_DATA;
 import static io.paddock.cluster.access.ClientPortWays.delete;
 import static io.paddock.cluster.access.ClientPortWays.refusedUnless;
@@ -14,6 +12,8 @@ import io.paddock.clients.TenantRequest;
 import io.paddock.cluster.past.PastClient;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.wire.RawClient;
+import io.paddock.subtree.SubtreePage;
+import io.paddock.subtree.SubtreeRecords;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
@@ -167,7 +167,7 @@ final class ReservedPathWays {
                         (client, server) -> set(client, "sequence" + KAFKA, "1")),
                 way("path KINDS", Who.READERS, (client, server) -> get(client, "kinds" + KAFKA)),
                 way("path SUBTREE", Who.READERS, ReservedPathWays::subtree),
-way("path CHANGES", Who.READERS, ReservedPathWays::changes),
+                way("path CHANGES", Who.READERS, ReservedPathWays::changes),
                 way(
                         "path DELETE_TREE",
                         Who.OWNERS,
@@ -190,7 +190,11 @@ way("path CHANGES", Who.READERS, ReservedPathWays::changes),
     /** A znode whose ACL denies the client is in the reply, but without its data. */
     private static String subtree(ZooKeeper client, GuardedServer server) throws KeeperException, InterruptedException {
         byte[] page = client.getData(ROOT + "/subtree/sda,9,100000" + KAFKA, false, null);
-        return refusedUnless(SubtreeRecords.decode(SubtreePage.decode(page).records()).getFirst().hasData(), new String(page, ISO_8859_1));
+        return refusedUnless(
+                SubtreeRecords.decode(SubtreePage.decode(page).records())
+                        .getFirst()
+                        .hasData(),
+                new String(page, ISO_8859_1));
     }
 
     static String get(ZooKeeper client, String request) throws KeeperException, InterruptedException {

@@ -148,7 +148,7 @@ final class RuledWays {
                 frame("children", Need.LIST, path -> Requests.getData(1, root + "/children/1000=" + path)),
                 frame("kinds", Need.STAT, path -> Requests.getData(1, root + "/kinds/elsewhere/" + path)),
                 frame("subtree", Need.LIST, path -> Requests.getData(1, root + "/subtree/sda,9,100000" + path)),
-frame("changes", Need.READ, path -> Requests.getData(1, root + "/changes/0x100000001" + path)),
+                frame("changes", Need.READ, path -> Requests.getData(1, root + "/changes/0x100000001" + path)),
                 frame("sequence", Need.CHILD, path -> Requests.setData(1, root + "/sequence" + path, "0")),
                 frame("tree", Need.DELETE, path -> Requests.delete(1, root + "/tree" + path)),
                 frame("quota", Need.LIST, path -> Requests.getChildren(1, "/zookeeper/quota" + path)));

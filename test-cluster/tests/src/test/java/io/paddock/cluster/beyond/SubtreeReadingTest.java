@@ -86,13 +86,16 @@ final class SubtreeReadingTest {
         }
         StringBuilder rules = new StringBuilder("digest:" + idOf("user0") + " / cdrwa\n");
         for (int rule = 0; rule < 4 * USERS; rule++) {
-            rules.append("digest:" + idOf("user" + (1 + rule % (USERS - 1))) + " " + any(DRAWN.subList(1, 30), random) + " " + any(PERMISSIONS, random) + "\n");
+            rules.append("digest:" + idOf("user" + (1 + rule % (USERS - 1))) + " " + any(DRAWN.subList(1, 30), random)
+                    + " " + any(PERMISSIONS, random) + "\n");
         }
         ensemble = LocalEnsemble.start(EnsembleSettings.of(ServerKind.PADDOCK, 1)
                 .embedded()
                 .withConfig("extendedTypesEnabled", "true")
                 .withConfig("maxSessionTimeout", String.valueOf(TIMEOUT_MS))
-                .withConfig("paddock.accessRules", Files.writeString(directory.resolve("rules"), rules).toString())
+                .withConfig(
+                        "paddock.accessRules",
+                        Files.writeString(directory.resolve("rules"), rules).toString())
                 .withConfig("DigestAuthenticationProvider.superDigest", idOf("super")));
         owner = logIn("super");
         for (String path : DRAWN) {
@@ -104,11 +107,19 @@ final class SubtreeReadingTest {
         byte[] data = new byte[any(List.of(0, 0, 3, 5_000), random)];
         random.nextBytes(data);
         List<ACL> acl = new ArrayList<>();
-        acl.add(new ACL(path.equals("/drawn") || random.nextInt(5) > 0 ? Perms.ALL : random.nextInt(32), Ids.ANYONE_ID_UNSAFE));
+        acl.add(new ACL(
+                path.equals("/drawn") || random.nextInt(5) > 0 ? Perms.ALL : random.nextInt(32), Ids.ANYONE_ID_UNSAFE));
         acl.add(new ACL(random.nextInt(32), new Id("digest", idOf("user" + random.nextInt(USERS)))));
         boolean isLeaf = DRAWN.stream().noneMatch(other -> other.startsWith(path + "/"));
-        CreateMode mode = any(List.of(CreateMode.PERSISTENT, CreateMode.CONTAINER, CreateMode.PERSISTENT_WITH_TTL, isLeaf ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT), random);
-        owner.zookeeper().create(path, random.nextInt(5) == 0 ? null : data, acl, mode, null, mode.isTTL() ? 86_400_000 : -1);
+        CreateMode mode = any(
+                List.of(
+                        CreateMode.PERSISTENT,
+                        CreateMode.CONTAINER,
+                        CreateMode.PERSISTENT_WITH_TTL,
+                        isLeaf ? CreateMode.EPHEMERAL : CreateMode.PERSISTENT),
+                random);
+        owner.zookeeper()
+                .create(path, random.nextInt(5) == 0 ? null : data, acl, mode, null, mode.isTTL() ? 86_400_000 : -1);
     }
 
     @AfterAll
@@ -156,7 +167,8 @@ final class SubtreeReadingTest {
         return new SubtreeRequest.Begin(root, SubtreeRequest.ANY_DEPTH, true, true, pageBytes);
     }
 
-    private static List<SubtreeRecord> read(ZooKeeper client, SubtreeRequest.Begin begin, Callable<String> unwanted) throws Exception {
+    private static List<SubtreeRecord> read(ZooKeeper client, SubtreeRequest.Begin begin, Callable<String> unwanted)
+            throws Exception {
         List<SubtreeRecord> records = new ArrayList<>();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         SubtreePage page = ask(client, begin);
@@ -177,14 +189,30 @@ final class SubtreeReadingTest {
     /** What a client can learn about a znode; a part is empty if it is denied. */
     private record Seen(boolean isListed, String stat, String kind, String data, String acl) {}
 
-    private static Map<String, Seen> seenInPages(ZooKeeper client, SubtreeRequest.Begin begin, Callable<String> unwanted) throws Exception {
+    private static Map<String, Seen> seenInPages(
+            ZooKeeper client, SubtreeRequest.Begin begin, Callable<String> unwanted) throws Exception {
         Map<String, Seen> seen = new TreeMap<>();
-        for (SubtreeRecord record : permitted(() -> read(client, begin, unwanted)).orElse(List.of())) {
+        for (SubtreeRecord record :
+                permitted(() -> read(client, begin, unwanted)).orElse(List.of())) {
             SubtreeRecord.Stat stat = record.stat();
             String kind = stat == null ? "" : kindOf(stat.owner());
             Seen one = new Seen(
                     record.isListed(),
-                    stat == null ? "" : new Stat(stat.czxid(), stat.mzxid(), stat.ctimeMs(), stat.mtimeMs(), stat.version(), stat.cversion(), stat.aversion(), kind.equals("ephemeral") ? stat.owner() : 0, stat.dataLength(), stat.numChildren(), stat.pzxid()).toString(),
+                    stat == null
+                            ? ""
+                            : new Stat(
+                                            stat.czxid(),
+                                            stat.mzxid(),
+                                            stat.ctimeMs(),
+                                            stat.mtimeMs(),
+                                            stat.version(),
+                                            stat.cversion(),
+                                            stat.aversion(),
+                                            kind.equals("ephemeral") ? stat.owner() : 0,
+                                            stat.dataLength(),
+                                            stat.numChildren(),
+                                            stat.pzxid())
+                                    .toString(),
                     kind.equals("ephemeral") || kind.equals("persistent") ? "" : kind,
                     record.hasData() ? Arrays.toString(record.data()) : "",
                     record.acl() == null ? "" : record.acl().toString());
@@ -200,23 +228,31 @@ final class SubtreeReadingTest {
         return owner >>> 56 == 0xff ? "ttl " + (owner & 0xff_ffff_ffffL) : "ephemeral";
     }
 
-    private static void addSeenSingly(ZooKeeper client, String path, int depthMax, Map<String, Seen> seen) throws Exception {
+    private static void addSeenSingly(ZooKeeper client, String path, int depthMax, Map<String, Seen> seen)
+            throws Exception {
         Optional<List<String>> names = permitted(() -> client.getChildren(path, false));
         Stat ofAcl = new Stat();
         Optional<List<ACL>> acl = permitted(() -> client.getACL(path, ofAcl));
         Optional<Stat> stat = permitted(() -> client.exists(path, false)).or(() -> acl.map(_ -> ofAcl));
-        seen.put(path, new Seen(
-                names.isPresent(),
-                stat.map(Stat::toString).orElse(""),
-                permitted(() -> new String(client.getData(RESERVED + "kinds" + path, false, null), UTF_8).strip())
-                        .filter(kind -> !kind.equals("ephemeral") && !kind.equals("persistent"))
-                        .orElse(""),
-                permitted(() -> Arrays.toString(client.getData(path, false, null))).orElse(""),
-                acl.map(entries -> entries.stream()
-                                .map(entry -> new SavedAclEntry(entry.getPerms(), entry.getId().getScheme(), entry.getId().getId()))
-                                .toList()
-                                .toString())
-                        .orElse("")));
+        seen.put(
+                path,
+                new Seen(
+                        names.isPresent(),
+                        stat.map(Stat::toString).orElse(""),
+                        permitted(() -> new String(client.getData(RESERVED + "kinds" + path, false, null), UTF_8)
+                                        .strip())
+                                .filter(kind -> !kind.equals("ephemeral") && !kind.equals("persistent"))
+                                .orElse(""),
+                        permitted(() -> Arrays.toString(client.getData(path, false, null)))
+                                .orElse(""),
+                        acl.map(entries -> entries.stream()
+                                        .map(entry -> new SavedAclEntry(
+                                                entry.getPerms(),
+                                                entry.getId().getScheme(),
+                                                entry.getId().getId()))
+                                        .toList()
+                                        .toString())
+                                .orElse("")));
         for (String name : depthMax > 0 ? names.orElse(List.of()) : List.<String>of()) {
             addSeenSingly(client, path + "/" + name, depthMax - 1, seen);
         }
@@ -238,18 +274,25 @@ final class SubtreeReadingTest {
                 for (int round = 0; round < 8; round++) {
                     String root = round < 2 ? "/drawn" : any(DRAWN.subList(0, 20), random);
                     int depthMax = round % 2 == 0 ? SubtreeRequest.ANY_DEPTH : random.nextInt(4);
-                    SubtreeRequest.Begin begin = new SubtreeRequest.Begin(root, depthMax, true, true, 1024 << random.nextInt(6));
+                    SubtreeRequest.Begin begin =
+                            new SubtreeRequest.Begin(root, depthMax, true, true, 1024 << random.nextInt(6));
                     Map<String, Seen> expected = new TreeMap<>();
                     addSeenSingly(client.zookeeper(), root, depthMax, expected);
 
                     Map<String, Seen> found = seenInPages(client.zookeeper(), begin, () -> "");
 
                     if (found.isEmpty()) {
-                        assertThat(expected.get(root).isListed()).as("seed %d: user%d, %s", SEED, user, begin).isFalse();
+                        assertThat(expected.get(root).isListed())
+                                .as("seed %d: user%d, %s", SEED, user, begin)
+                                .isFalse();
                     } else {
-                        assertThat(found).as("seed %d: user%d, %s", SEED, user, begin).isEqualTo(expected);
+                        assertThat(found)
+                                .as("seed %d: user%d, %s", SEED, user, begin)
+                                .isEqualTo(expected);
                         // Skipping a znode whose ACL denies the client must not uncover its children.
-                        assertThat(expected).containsAllEntriesOf(seenInPages(client.zookeeper(), begin, () -> any(DRAWN.subList(1, 30), random)));
+                        assertThat(expected)
+                                .containsAllEntriesOf(seenInPages(
+                                        client.zookeeper(), begin, () -> any(DRAWN.subList(1, 30), random)));
                     }
                 }
             }
@@ -262,7 +305,9 @@ final class SubtreeReadingTest {
             EmbeddedShell shell = new EmbeddedShell(ensemble.connectString() + "/drawn", "user" + user + ":password");
 
             // Only single requests can leave watches.
-            assertThat(shell.run(_ -> true, "ls", "-R", "/")).as("seed %d: user%d", SEED, user).isEqualTo(shell.run(_ -> true, "ls", "-R", "-w", "/"));
+            assertThat(shell.run(_ -> true, "ls", "-R", "/"))
+                    .as("seed %d: user%d", SEED, user)
+                    .isEqualTo(shell.run(_ -> true, "ls", "-R", "-w", "/"));
         }
     }
 
@@ -274,10 +319,14 @@ final class SubtreeReadingTest {
         int rounds = 30;
         for (int round = 0; round < rounds; round++) {
             read(client, everything("/drawn", 50_000), () -> "");
-            for (String request : List.of("kinds/drawn", "children/1000=/drawn", "rights", "limits", "servers", "tenants")) {
+            for (String request :
+                    List.of("kinds/drawn", "children/1000=/drawn", "rights", "limits", "servers", "tenants")) {
                 client.getData(RESERVED + request, false, null);
             }
-            String frozen = new String(client.getData(RESERVED + "snapshot", false, null), UTF_8).lines().findFirst().orElseThrow();
+            String frozen = new String(client.getData(RESERVED + "snapshot", false, null), UTF_8)
+                    .lines()
+                    .findFirst()
+                    .orElseThrow();
             client.getData(RESERVED + "snapshot/" + frozen.substring("id=".length()) + "/end", false, null);
         }
 
@@ -326,14 +375,17 @@ final class SubtreeReadingTest {
                         .isInstanceOf(KeeperException.OperationTimeoutException.class);
             }
         }
-        assertThat(ask(owner.zookeeper(), new SubtreeRequest.Next(first.id(), 1, "")).zxid()).isEqualTo(first.zxid());
+        assertThat(ask(owner.zookeeper(), new SubtreeRequest.Next(first.id(), 1, ""))
+                        .zxid())
+                .isEqualTo(first.zxid());
         assertThatThrownBy(() -> ask(owner.zookeeper(), new SubtreeRequest.Next(first.id(), 3, "")))
                 .isInstanceOf(KeeperException.OperationTimeoutException.class);
     }
 
     @Test
     void aMissingRootIsAnEmptyPageAndAnInvalidRequestIsAnError() throws Exception {
-        assertThat(read(owner.zookeeper(), everything("/missing", 1024), () -> "")).isEmpty();
+        assertThat(read(owner.zookeeper(), everything("/missing", 1024), () -> ""))
+                .isEmpty();
         for (String request : List.of("subtree", "subtree/x,1,1024/drawn", "subtree/s,-1,1024/drawn", "subtree/s,1")) {
             assertThatThrownBy(() -> owner.zookeeper().getData(RESERVED + request, false, null))
                     .isInstanceOf(KeeperException.BadArgumentsException.class);
@@ -359,7 +411,15 @@ final class SubtreeReadingTest {
         Path source = Files.writeString(directory.resolve("guarded.yaml"), "mine: 1\n");
         ServerProcess server = ensemble.server(1);
         try (HoldingRelay relay = new HoldingRelay(server.address())) {
-            shell(relay.connectString()).run(status -> status == 2, "plan", source.toString(), "--root", "/guarded", "--protect", "/guarded/theirs");
+            shell(relay.connectString())
+                    .run(
+                            status -> status == 2,
+                            "plan",
+                            source.toString(),
+                            "--root",
+                            "/guarded",
+                            "--protect",
+                            "/guarded/theirs");
 
             assertThat(relay.hasDelivered("/guarded/theirs/a")).isTrue();
             assertThat(relay.hasDelivered("/guarded/theirs/c")).isFalse();
@@ -394,8 +454,12 @@ final class SubtreeReadingTest {
         createLong("/busy");
         Path file = directory.resolve("busy.yaml");
 
-        exportAround("/busy", file, 0, _ -> owner.zookeeper()
-                .multi(List.of(Op.setData("/busy/z", "new".getBytes(UTF_8), -1), Op.delete("/busy/c", -1))));
+        exportAround(
+                "/busy",
+                file,
+                0,
+                _ -> owner.zookeeper()
+                        .multi(List.of(Op.setData("/busy/z", "new".getBytes(UTF_8), -1), Op.delete("/busy/c", -1))));
 
         assertThat(Files.readString(file).replace("x", "")).contains("z: \"old\"", "\nc:");
     }
