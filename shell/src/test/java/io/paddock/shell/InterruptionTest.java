@@ -54,12 +54,12 @@ class InterruptionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "deleteall -b 1 /app, 1, deleted /app/4., restore /app/4 --before 0x",
-        "deleteall -b 1 /app, 2, deleted 2 znodes at or below /app., restore /app --before 0x",
-        "deleteall -b 1 /app, 5, deleted 5 znodes at or below /app., restore /app --before 0x",
-        "setAcl -R /app world:anyone:cdra, 3, changed the ACL of 3 znodes at or below /app., --acls"
+        "deleteall -b 1 /app, 1, 1, deleted /app/4., restore /app/4 --before 0x",
+        "deleteall -b 1 /app, 2, 2, deleted 2 znodes at or below /app., restore /app --before 0x",
+        "deleteall -b 1 /app, 5, 5, deleted 5 znodes at or below /app., restore /app --before 0x",
+        "setAcl -R /app world:anyone:cdra, 3, 6, changed the ACL of 6 znodes at or below /app., --acls"
     })
-    void ctrlCReportsTheWritesIncludingTheOneUnderWay(String line, int step, String report, String remedy)
+    void ctrlCReportsTheWritesIncludingThoseUnderWay(String line, int step, int sent, String report, String remedy)
             throws Exception {
         CompletableFuture<ShellUnderTest.Running> started = new CompletableFuture<>();
         relay.beforeEachWrite(() -> {
@@ -75,7 +75,7 @@ class InterruptionTest {
             assertThat(running.join()).isEqualTo(ExitStatus.INTERRUPTED);
         }
 
-        assertThat(writes).hasValue(step);
+        assertThat(writes).hasValue(sent);
         assertThat(shell.transcript().text()).contains("this command has " + report, remedy);
     }
 

@@ -51,8 +51,10 @@ final class SlowRightsTest {
             holder.zookeeper().create("/held", null, Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             holder.zookeeper().create("/held/lock-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
             down.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            // The list of locks begins with a subtree, which needs no privileges.
+            String privileged = command.startsWith("locks") ? "/zookeeper/paddock/sessions" : "/zookeeper/paddock/";
             // The client can also fail the next request, while it cleans up the connection that broke.
-            List<Hold> lost = List.of(relay.hold("/zookeeper/paddock/"), relay.hold("/zookeeper/paddock"));
+            List<Hold> lost = List.of(relay.hold(privileged), relay.hold("/zookeeper/paddock"));
             Process shell =
                     new ShellProgram(relay.connectString() + ",127.0.0.1:" + down.getLocalPort()).start(output, words);
             try {
