@@ -4,6 +4,7 @@ import io.paddock.provision.file.SecretSource;
 import io.paddock.provision.tree.AclText;
 import io.paddock.provision.tree.Content;
 import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.PathMaps;
 import io.paddock.provision.tree.Tree;
 import io.paddock.provision.tree.ZnodeKind;
 import io.paddock.provision.tree.ZnodePaths;
@@ -89,7 +90,9 @@ public final class DesiredTree {
 
     /** Returns the nearest {@code $subtreeAcl} at or above a path. */
     Optional<List<ACL>> subtreeAcl(String path) {
-        return ZnodePaths.innermost(subtreeAcls.keySet(), "/" + path).map(subtreeAcls::get);
+        return subtreeAcls.isEmpty()
+                ? Optional.empty()
+                : ZnodePaths.innermost(subtreeAcls.keySet(), "/" + path).map(subtreeAcls::get);
     }
 
     /**
@@ -108,7 +111,9 @@ public final class DesiredTree {
     }
 
     private static Optional<ListFormat> listFormat(Map<String, ListFormat> formats, String path) {
-        return ZnodePaths.innermost(formats.keySet(), "/" + path).map(formats::get);
+        return formats.isEmpty()
+                ? Optional.empty()
+                : ZnodePaths.innermost(formats.keySet(), "/" + path).map(formats::get);
     }
 
     private static boolean hasElements(Map<String, ListFormat> formats, String path) {
@@ -188,23 +193,22 @@ public final class DesiredTree {
 
     /** Returns the tree with exactly these znodes and all that a copy keeps of them. */
     public static DesiredTree of(String root, Collection<FetchedZnode> originals, Markers markers) {
-        NavigableMap<String, Desired> znodes = emptyMap();
+        List<Desired> all = new ArrayList<>();
         for (FetchedZnode znode : originals) {
             String path = znode.path();
-            znodes.put(
-                    ZnodePaths.relative(root, path),
-                    new Desired(
-                            true,
-                            znode.content(),
-                            markers.isSecret(path),
-                            true,
-                            znode.acl(),
-                            znode.kind(),
-                            znode.sequence(),
-                            path,
-                            Supply.NONE));
+            all.add(new Desired(
+                    true,
+                    znode.content(),
+                    markers.isSecret(path),
+                    true,
+                    znode.acl(),
+                    znode.kind(),
+                    znode.sequence(),
+                    path,
+                    Supply.NONE));
         }
-        return new DesiredTree(znodes, Map.of(), Map.of(), "");
+        return new DesiredTree(
+                PathMaps.of(all, znode -> ZnodePaths.relative(root, znode.where())), Map.of(), Map.of(), "");
     }
 
     /** Returns whether it contains the data of a znode. */

@@ -22,7 +22,7 @@ import org.apache.zookeeper.ZooDefs;
  */
 public final class Export {
     /** The ACL that is left out. */
-    static final String OPEN = "world:anyone:cdrwa";
+    static final String OPEN = AclText.OPEN;
 
     /** YAML and properties stay valid when they are cut off, so these comments enclose them. */
     private static final String FIRST_LINE = "# paddock export";

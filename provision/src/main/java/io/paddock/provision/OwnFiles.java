@@ -42,7 +42,8 @@ final class OwnFiles {
         }
         byte[] bytes = content.bytesOrNull();
         String head = letters(bytes, Math.min(bytes.length, HEAD_BYTES));
-        return isOne(ROLLBACK.matcher(head).lookingAt() ? letters(bytes, bytes.length) : head);
+        return head.indexOf('{') >= 0
+                && isOne(ROLLBACK.matcher(head).lookingAt() ? letters(bytes, bytes.length) : head);
     }
 
     private static String letters(byte[] bytes, int length) {

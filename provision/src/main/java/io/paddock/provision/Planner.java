@@ -10,6 +10,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
+import org.jspecify.annotations.Nullable;
 
 /** Compares a source with the current znodes. Changes nothing. */
 public final class Planner {
@@ -221,10 +223,12 @@ public final class Planner {
     /** Returns the plan for a copy that nobody owns. It deletes nothing, and replaces no ACL that protects anything. */
     public Plan copy(DesiredTree desired, NavigableMap<String, FetchedZnode> actual) {
         List<PlanStep> all = new ArrayList<>();
+        Map<String, FetchedZnode> present = new HashMap<>(actual);
         desired.znodes().forEach((relative, znode) -> {
             String path = ZnodePaths.under(scope.root(), relative);
-            check(path, znode, actual);
-            add(all, znode, false, path, actual.get(path));
+            FetchedZnode there = present.get(path);
+            check(path, znode, there);
+            add(all, znode, false, path, there);
         });
         List<PlanStep> writes = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
@@ -250,7 +254,7 @@ public final class Planner {
         List<PlanStep> writes = new ArrayList<>();
         earlier.znodes().forEach((relative, znode) -> {
             String path = ZnodePaths.under(scope.root(), relative);
-            check(path, znode, actual);
+            check(path, znode, actual.get(path));
             add(writes, znode, markers.isSecret(path), path, actual.get(path));
         });
         List<String> warnings = new ArrayList<>();
@@ -273,22 +277,20 @@ public final class Planner {
     private List<PlanStep> completed(
             List<PlanStep> writes, DesiredTree desired, Map<String, FetchedZnode> actual, List<String> warnings) {
         Map<String, Integer> numbers = new LinkedHashMap<>();
+        Map<String, FetchedZnode> present = new HashMap<>(actual);
         desired.znodes().forEach((relative, znode) -> {
             String path = ZnodePaths.under(scope.root(), relative);
             if (znode.sequence() != Sequences.NOT_GIVEN) {
                 numbers.put(path, znode.sequence());
             }
-            FetchedZnode there = actual.get(path);
-            if (there != null
-                    && there.kind().isKnown()
-                    && znode.kind().isKnown()
-                    && !there.kind().equals(znode.kind())) {
+            FetchedZnode there = znode.kind().isKnown() ? present.get(path) : null;
+            if (there != null && there.kind().isKnown() && !there.kind().equals(znode.kind())) {
                 warnings.add(
                         path + " exists and keeps the kind '" + there.kind().text() + "'; delete it first to get '"
                                 + znode.kind().text() + "'");
             }
         });
-        return Sequences.added(writes, numbers, actual, raisesAtOnce, warnings);
+        return Sequences.added(writes, numbers, present, raisesAtOnce, warnings);
     }
 
     /**
@@ -300,8 +302,9 @@ public final class Planner {
         lasting.values().removeIf(znode -> znode.isEphemeral() || Marker.isWithinOne(znode.path()));
         lasting.remove(scope.marker());
         List<PlanStep> changes = writes(desired, lasting, markers);
+        Set<String> wanted = new HashSet<>(desired.znodes().keySet());
         List<String> extra = lasting.keySet().stream()
-                .filter(path -> !desired.znodes().containsKey(ZnodePaths.relative(scope.root(), path)))
+                .filter(path -> !wanted.contains(ZnodePaths.relative(scope.root(), path)))
                 .toList();
         changes.addAll(removals(extra, lasting, markers));
         return new Plan(scope.root(), changes, List.of(), actual, List.of(), List.of());
@@ -309,13 +312,16 @@ public final class Planner {
 
     private List<PlanStep> writes(DesiredTree desired, NavigableMap<String, FetchedZnode> actual, Markers markers) {
         List<PlanStep> changes = new ArrayList<>();
+        // A look-up in the sorted map would compare many long paths.
+        Map<String, FetchedZnode> present = new HashMap<>(actual);
         for (Map.Entry<String, Desired> entry : desired.znodes().entrySet()) {
             String path = ZnodePaths.under(scope.root(), entry.getKey());
             if (path.equals(scope.usualMarker())) {
                 throw SourceNode.failure(entry.getValue().where(), path + " is reserved for the marker of the owner");
             }
-            check(path, entry.getValue(), actual);
-            add(changes, entry.getValue(), markers.isSecret(path), path, actual.get(path));
+            FetchedZnode there = present.get(path);
+            check(path, entry.getValue(), there);
+            add(changes, entry.getValue(), markers.isSecret(path), path, there);
         }
         return changes;
     }
@@ -377,7 +383,7 @@ public final class Planner {
         return Optional.ofNullable(znode).map(found -> Marker.read(found.path(), found.content()));
     }
 
-    private void check(String path, Desired desired, Map<String, FetchedZnode> actual) {
+    private void check(String path, Desired desired, @Nullable FetchedZnode there) {
         if (scope.isProtected(path) && !path.equals("/")) {
             throw SourceNode.failure(desired.where(), path + " is protected");
         }
@@ -388,7 +394,6 @@ public final class Planner {
                     path + " would have " + desired.content().size() + " bytes; at most " + scope.dataBytesMax()
                             + " are allowed");
         }
-        FetchedZnode there = actual.get(path);
         if (there != null && there.isEphemeral()) {
             throw SourceNode.failure(desired.where(), path + " is ephemeral: it belongs to a session");
         }
@@ -494,14 +499,16 @@ public final class Planner {
         kept.addAll(rootsOfOthers);
         kept.addAll(scope.protectedPaths());
         Set<String> aboveKept = ZnodePaths.withThoseAbove(kept);
+        Set<String> wanted = new HashSet<>(desired.znodes().keySet());
         List<String> extra = new ArrayList<>();
         for (String path : actual.keySet()) {
-            if (path.equals(scope.marker()) || ZnodePaths.isWithin(scope.usualMarker(), path)) {
+            if (path.equals(scope.marker())
+                    || ZnodePaths.isWithin(scope.usualMarker(), path)
+                    || wanted.contains(ZnodePaths.relative(scope.root(), path))) {
                 continue;
             }
-            boolean isWanted = desired.znodes().containsKey(ZnodePaths.relative(scope.root(), path));
             boolean isOthers = ZnodePaths.innermost(rootsOfOthers, path).isPresent();
-            if (!isWanted && !isOthers && !aboveKept.contains(path) && !path.equals(scope.root())) {
+            if (!isOthers && !aboveKept.contains(path) && !path.equals(scope.root())) {
                 extra.add(path);
             }
         }

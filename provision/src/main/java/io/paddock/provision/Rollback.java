@@ -180,13 +180,14 @@ public final class Rollback {
     }
 
     private List<PlanStep> changes(List<Undo> undone, NavigableMap<String, FetchedZnode> actual, Planner planner) {
+        Map<String, FetchedZnode> present = new HashMap<>(actual);
         List<PlanStep> writes = new ArrayList<>();
         List<PlanStep> removals = new ArrayList<>();
         Set<String> returning = new HashSet<>();
         Map<String, Integer> numbers = new LinkedHashMap<>();
         for (Undo undo : undone) {
-            FetchedZnode now = actual.get(undo.path());
-            if (!undo.isUndone(now) && !returning.contains(undo.path()) && admits(undo, actual, returning)) {
+            FetchedZnode now = present.get(undo.path());
+            if (!undo.isUndone(now) && !returning.contains(undo.path()) && admits(undo, present, returning)) {
                 undo.reverse(now)
                         .ifPresent(step -> (step.kind() == PlanStep.Kind.DELETE ? removals : writes).add(step));
                 if (now == null) {

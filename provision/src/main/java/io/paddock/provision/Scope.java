@@ -199,7 +199,8 @@ public record Scope(
     /** Returns whether a path is in a protected subtree. */
     boolean isProtected(String path) {
         return ZnodePaths.isWithin("/zookeeper", path)
-                || protectedPaths.stream().anyMatch(guarded -> ZnodePaths.isWithin(guarded, path));
+                || (!protectedPaths.isEmpty()
+                        && protectedPaths.stream().anyMatch(guarded -> ZnodePaths.isWithin(guarded, path)));
     }
 
     boolean hasMarkerOutside() {

@@ -48,7 +48,7 @@ final class YamlSlips {
      * around a text.
      */
     static void refuseSlips(String file, ScalarNode scalar) {
-        if (scalar.getScalarStyle() != ScalarStyle.PLAIN) {
+        if (scalar.getScalarStyle() != ScalarStyle.PLAIN || isVisibleAscii(scalar.getValue())) {
             return;
         }
         String where = YamlSource.where(file, scalar.getStartMark());
@@ -97,5 +97,16 @@ final class YamlSlips {
             at--;
         }
         return at < 0 || text[at] == '\n' || text[at] == '\r';
+    }
+
+    /** Each slip needs another character, and the patterns are slow for a large source. */
+    private static boolean isVisibleAscii(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            char c = text.charAt(at);
+            if (c < ' ' || c > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 }

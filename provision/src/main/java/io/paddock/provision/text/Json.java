@@ -118,10 +118,24 @@ public final class Json {
         private static final Pattern LONE_SURROGATE = Pattern.compile("\\p{Cs}");
 
         static String text(@Nullable Object value, JsonLayout layout) {
+            String text = WRITER.text(value, layout);
+            if (!hasSurrogate(text)) {
+                return text;
+            }
             return LONE_SURROGATE
-                    .matcher(WRITER.text(value, layout))
+                    .matcher(text)
                     .replaceAll(
                             half -> Matcher.quoteReplacement(escape(half.group().charAt(0))));
+        }
+
+        /** The pattern takes longer than Jackson for a large rollback file. */
+        private static boolean hasSurrogate(String text) {
+            for (int at = 0; at < text.length(); at++) {
+                if (Character.isSurrogate(text.charAt(at))) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         private static String escape(char c) {

@@ -14,6 +14,9 @@ import org.apache.zookeeper.data.Id;
 
 /** Converts between the ACLs of ZooKeeper's client and their {@link AclNotation}. */
 public final class AclText {
+    /** The text of the ACL that allows everybody everything. */
+    public static final String OPEN = "world:anyone:cdrwa";
+
     private AclText() {}
 
     /** Reads a list. Unlike zkCli, an entry or a letter that makes no sense is an error and not left out. */
@@ -54,7 +57,8 @@ public final class AclText {
 
     /** A list as {@link #parse} reads it. */
     public static String text(List<ACL> entries) {
-        return text(entries, AclText::identity);
+        // Nearly all znodes have this ACL, and a plan or a rollback file prints it for each.
+        return entries.equals(ZooDefs.Ids.OPEN_ACL_UNSAFE) ? OPEN : text(entries, AclText::identity);
     }
 
     /** Returns whether a stored text describes this ACL. Files before 0.8.0 have no identity in quotes. */

@@ -3,7 +3,6 @@ package io.paddock.provision.tree;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
@@ -31,9 +30,7 @@ public record FetchedZnode(String path, Content content, List<ACL> acl, Stat sta
 
     /** Returns znodes by path, in the order of {@link ZnodePaths#ORDER}. */
     public static NavigableMap<String, FetchedZnode> byPath(Collection<FetchedZnode> znodes) {
-        NavigableMap<String, FetchedZnode> byPath = new TreeMap<>(ZnodePaths.ORDER);
-        znodes.forEach(znode -> byPath.put(znode.path(), znode));
-        return byPath;
+        return PathMaps.of(znodes, FetchedZnode::path);
     }
 
     /** Returns the same znode with an ACL that allows everything to everybody. */
