@@ -129,7 +129,10 @@ public final class Proposal {
             }
             String owner = markers.ownerOf(owned).or(markers::ownerAbove).orElse("");
             if (!owner.isEmpty()) {
-                warnings.add("the source '" + owner + "' owns " + owned + ", so its next apply can undo this");
+                String top = markers.ownerOf(owned).isPresent()
+                        ? owned
+                        : markers.rootAbove().orElse(owned);
+                warnings.add("the source '" + owner + "' owns " + top + ", so its next apply can undo this");
             } else if (step.kind() == PlanStep.Kind.DELETE) {
                 warnings.add("no source owns " + owned + ", so other programs may have written the znodes to delete");
             }

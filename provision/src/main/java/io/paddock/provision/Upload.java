@@ -5,6 +5,7 @@ import io.paddock.shell.outcome.ShellFailure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.CollectionEndEvent;
@@ -27,6 +28,7 @@ import tools.jackson.core.json.JsonFactory;
  */
 public record Upload(DesiredTree tree, Declaration declaration) {
     private static final String NAME = "the file";
+    private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\$\\{");
 
     /** A parsed value takes several hundred bytes, however short it is. So each value counts as this much text. */
     private static final int BYTES_OF_A_VALUE = 64;
@@ -118,6 +120,10 @@ public record Upload(DesiredTree tree, Declaration declaration) {
      * @param inherited the length of the path and of the ACLs that each znode below this node repeats
      */
     private static long expandedSize(SourceNode node, long inherited) {
+        if (VARIABLE.matcher(node.text()).find()) {
+            // Even its default would be a guess.
+            throw SourceNode.failure(node.where(), "a variable needs the shell; write a literal ${ as $${");
+        }
         long size = (long) node.text().length() + node.bytes().size();
         SourceNode acl = node.children().get("$subtreeAcl");
         long repeated = inherited

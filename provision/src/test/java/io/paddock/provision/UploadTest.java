@@ -51,7 +51,7 @@ final class UploadTest {
                 "<<: {$secret: \"env:PATH\"}")) {
             assertThatThrownBy(() -> read("yaml", text)).hasMessageContaining("needs your files or variables");
         }
-        assertThatThrownBy(() -> read("yaml", "a: ${PATH}")).hasMessageContaining("PATH is not set");
+        assertThatThrownBy(() -> read("yaml", "a: ${PATH:-x}")).hasMessageContaining("variable needs the shell");
     }
 
     @Test

@@ -119,7 +119,7 @@ final class Children {
      *
      * @return the number of names that were processed, at least 1 of them
      */
-    private static int addPreviews(
+    static int addPreviews(
             Exchange exchange, String parent, List<String> page, String encoding, List<Map<String, Object>> children)
             throws Failure, IOException {
         List<Reply> stats = exchange.callAll(page.stream()

@@ -217,6 +217,15 @@ final class Exchange implements AutoCloseable {
 
     /** Executes a transaction, whose reply has the error of each step. */
     Reply transact(List<Command> steps) throws Failure {
+        Reply reply = tryTransaction(steps);
+        if (reply.error() != ErrorCode.OK) {
+            throw Failure.of(reply.error());
+        }
+        return reply;
+    }
+
+    /** Does the same, but also returns a reply that is an error as a whole. */
+    Reply tryTransaction(List<Command> steps) throws Failure {
         Call call = new Call.Write(new Command.Multi(steps));
         // The server would close the connection, and the caller could not know that nothing was written.
         ByteBuf frame = RequestWriter.request(0, call);
@@ -226,7 +235,7 @@ final class Exchange implements AutoCloseable {
             throw new Failure(
                     Failure.TOO_LONG, "RequestTooLong", "the transaction is larger than jute.maxbuffer allows");
         }
-        return call(call);
+        return callAll(List.of(call)).getFirst();
     }
 
     /** Executes requests in this order. Returns their replies, which may be errors. */

@@ -60,6 +60,11 @@ final class Failure extends Exception {
         return headers;
     }
 
+    /** Returns the failure of a request that needs all of a subtree, of which the caller may not read this znode. */
+    static Failure unreadable(String path, String consequence) {
+        return new Failure(403, nameOf(ErrorCode.NO_AUTH), "you may not read " + path + ", so " + consequence);
+    }
+
     /** Returns the failure for an error of the server. */
     static Failure of(ErrorCode error) {
         return new Failure(statusOf(error), nameOf(error), messageOf(error));

@@ -14,6 +14,7 @@ import io.paddock.server.storage.changes.ChangeFeed;
 import io.paddock.server.storage.changes.Cursor;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -52,8 +53,10 @@ public final class HttpApi implements HttpService, AutoCloseable {
      * @param readersMax the maximum number of readers of changes
      */
     public HttpApi(int frameBytesMax, int readersMax) {
-        this.limits = new Limits((int) Math.min(Integer.MAX_VALUE, (long) CONNECTIONS_MAX + readersMax), (int)
-                Math.min(Integer.MAX_VALUE, (long) frameBytesMax * BODY_PARTS));
+        this.limits = new Limits(
+                (int) Math.min(Integer.MAX_VALUE, (long) CONNECTIONS_MAX + readersMax),
+                (int) Math.min(Integer.MAX_VALUE, (long) frameBytesMax * BODY_PARTS),
+                Map.of(SourceBody.PATH, SourceBody.BYTES_MAX));
     }
 
     /** Starts to process requests. */
@@ -149,7 +152,8 @@ public final class HttpApi implements HttpService, AutoCloseable {
         ClientGate gate = server.gate();
         try (Exchange exchange = new Exchange(route.operation(), request, server, key)) {
             exchange.checkLogin();
-            if (request.body().length > gate.limits().frameBytesMax() - HEADER_BYTES) {
+            if (request.body().length > gate.limits().frameBytesMax() - HEADER_BYTES
+                    && !request.path().equals(SourceBody.PATH)) {
                 throw new Failure(
                         Failure.TOO_LONG, "RequestTooLong", "the request is larger than jute.maxbuffer allows");
             }

@@ -103,6 +103,8 @@ final class OpenApi {
         ZnodeSchemas.addTo(all);
         PastRoutes.addSchemasTo(all);
         EnsembleSchemas.addTo(all);
+        SubtreeRoutes.addSchemasTo(all);
+        PlanRoutes.addSchemasTo(all);
         TenantRoutes.addSchemasTo(all);
         Map<String, Object> schemas = new TreeMap<>();
         all.forEach((name, schema) -> schemas.put(name, schema.fields()));

@@ -75,6 +75,38 @@ enum Parameter {
     OPERATION(Place.QUERY, "operation", Type.TEXT, "Lists only these operations, such as delete or create,set."),
     AUTHOR(Place.QUERY, "author", Type.TEXT, "Lists only changes whose user or address contains this, ignoring case."),
     CONTAINS(Place.QUERY, "contains", Type.TEXT, "Lists only changes whose path contains this, ignoring case."),
+    TEXT(
+            Place.QUERY,
+            "text",
+            Type.TEXT,
+            "The text to find, ignoring case. In a path, it must reach into the last name."),
+    VALUES(Place.QUERY, "values", Type.FLAG, "Also searches the data."),
+    NAME_PART(Place.QUERY, "contains", Type.TEXT, "Lists only children whose name contains this, ignoring case."),
+    OFFSET(Place.QUERY, "offset", Type.NUMBER, "Leaves out this many children."),
+    START(Place.QUERY, "start", Type.TEXT, "Leaves out the children whose names come before this one."),
+    FORMAT(Place.QUERY, "format", List.of("yaml", "json"), "The format of the source."),
+    OPEN(Place.QUERY, "open", Type.FLAG, "Gives every znode an open ACL."),
+    PORTABLE(Place.QUERY, "portable", Type.FLAG, "Leaves out the root, so that the shell applies the source anywhere."),
+    ROOT(
+            Place.QUERY,
+            "root",
+            Type.TEXT,
+            "The path of the source's top znode. The default is the root that it declares."),
+    PRUNE(Place.QUERY, "prune", Type.FLAG, "Also deletes the znodes that the source or the earlier subtree lacks."),
+    OLD_ACLS(Place.QUERY, "acls", Type.FLAG, "Also restores the ACLs of existing znodes."),
+    NEW_PASSWORDS(
+            Place.QUERY, "newPasswords", Type.FLAG, "Gives returning znodes the present passwords of their users."),
+    RECREATED(
+            Place.QUERY,
+            "recreated",
+            List.of("keep", "overwrite"),
+            "Decides about znodes that were created again. Without it, they stop the plan."),
+    ROLLBACK(Place.QUERY, "rollback", Type.FLAG, "Adds the file with which the shell undoes the plan."),
+    APPROVE(
+            Place.QUERY,
+            "approve",
+            Type.TEXT,
+            "Applies the plan if it still has this fingerprint. Otherwise the status is 412."),
     FOR_RESTORE(
             Place.QUERY,
             "forRestore",
@@ -173,7 +205,7 @@ enum Parameter {
 
     /** Returns whether every operation with this parameter needs it. */
     boolean isRequired() {
-        return place == Place.PATH || this == NAME || this == FROM || this == AT || this == FENCE;
+        return place == Place.PATH || this == NAME || this == TEXT || this == FROM || this == AT || this == FENCE;
     }
 
     Type type() {

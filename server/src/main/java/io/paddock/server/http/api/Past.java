@@ -149,6 +149,35 @@ final class Past {
         return Json.reply(200, fields, Map.of());
     }
 
+    /** Uses an earlier subtree, which exists. */
+    interface Use {
+        HttpReply with(PastStatus status, List<PastRecord> records) throws Failure, IOException;
+    }
+
+    /** Reads a subtree with the sequence numbers that were used since. Returns the progress while that takes. */
+    static HttpReply forRestore(Exchange exchange, Use use) throws Failure, IOException {
+        String path = exchange.path(false);
+        Past past = new Past(exchange, new PastQuery(PastQuery.Kind.RESTORE, path, moment(exchange, Parameter.AT, "")));
+        if (past.status.state() == PastStatus.State.RUNNING) {
+            return past.pending();
+        }
+        List<PastRecord> records = past.records();
+        if (past.status.zxid() == 0) {
+            throw Failure.badRequest("the ensemble had no transaction yet at that moment");
+        }
+        List<String> found = records.stream()
+                .filter(PastRecord.Found.class::isInstance)
+                .map(PastRecord::path)
+                .toList();
+        if (!found.contains(path)) {
+            throw new Failure(404, Failure.nameOf(ErrorCode.NO_NODE), "the znode did not exist at that moment");
+        }
+        if (found.size() > ZNODES_MAX) {
+            throw tooLong();
+        }
+        return use.with(past.status, records);
+    }
+
     private static Map<String, Object> znode(PastRecord.Found found, String encoding, Map<String, Integer> numbers) {
         SavedZnode saved = found.znode();
         Bytes data = TreeRecords.dataOf(saved);

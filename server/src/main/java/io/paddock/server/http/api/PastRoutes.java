@@ -10,8 +10,7 @@ import java.util.Map;
 
 /** The operations of {@link Past}, and their schemas. */
 final class PastRoutes {
-    private static final String PENDING =
-            " While the server replays its log, the status is 202 with only reading and percent.";
+    static final String PENDING = " While the server replays its log, the status is 202 with only reading and percent.";
 
     private PastRoutes() {}
 

@@ -45,6 +45,8 @@ final class Routes {
                         changes(),
                         PastRoutes.all(),
                         EnsembleRoutes.all(),
+                        SubtreeRoutes.all(),
+                        new PlanRoutes().all(),
                         TenantRoutes.all())
                 .flatMap(List::stream)
                 .toList();

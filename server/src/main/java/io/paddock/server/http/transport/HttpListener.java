@@ -115,7 +115,7 @@ public final class HttpListener implements AutoCloseable {
                 .addLast(new HttpServerKeepAliveHandler())
                 .addLast(new BodyStreamer(service, idleMs))
                 .addLast(bodies)
-                .addLast(new BodyAggregator(service.limits().bodyBytesMax()))
+                .addLast(new BodyAggregator(service.limits()))
                 // Process pipelined requests one after the other.
                 .addLast(new FlowControlHandler())
                 .addLast(new HttpConversation(service, unsentBytes));

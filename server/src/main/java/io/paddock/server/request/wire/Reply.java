@@ -150,7 +150,7 @@ public final class Reply {
         return header.getType() < 0 ? Optional.of(error(body.readInt("err"))) : Optional.empty();
     }
 
-    private <R extends Record> R fill(R record) throws IOException {
+    <R extends Record> R fill(R record) throws IOException {
         record.deserialize(body, "record");
         return record;
     }

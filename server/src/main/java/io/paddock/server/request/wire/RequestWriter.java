@@ -157,7 +157,7 @@ public final class RequestWriter {
         return data.isNull() ? null : data.array();
     }
 
-    private static List<ACL> acl(List<AclEntry> entries) {
+    static List<ACL> acl(List<AclEntry> entries) {
         return entries.stream()
                 .map(entry -> new ACL(entry.permissions(), new Id(entry.scheme(), entry.id())))
                 .toList();

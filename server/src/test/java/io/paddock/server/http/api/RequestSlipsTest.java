@@ -156,11 +156,14 @@ class RequestSlipsTest {
         Request plain = new Request(operation.method(), target, "", "");
         String acl = "\"acl\": [{\"scheme\": \"world\", \"id\": \"anyone\", \"permissions\": \"rda\"}]";
         return switch (operation.name()) {
+            case "findText" -> plain.query("text=a");
+            case "planSource" -> plain.query("root=/s").body("b: two");
+            case "planRestore" -> plain.query("at=0s");
             case "findZnodes" -> plain.query("name=a");
             case "putZnode" -> plain.body("two");
             case "createZnode" -> plain.query("sequential=true");
             case "copyZnode" -> new Request("POST", target + "-copy?from=/s/a", "", "");
-            case "putAcl" -> plain.body("{\"version\": 0, " + acl + "}");
+            case "putAcl", "putSubtreeAcl" -> plain.body("{\"version\": 0, " + acl + "}");
             case "runTransaction" -> plain.body("{\"steps\": [{\"set\": \"/s/a\", \"data\": \"x\", \"version\": 0}]}");
             case "importZnodes" -> plain.body("{\"steps\": [{\"create\": \"/s/b\", " + acl + "}]}");
             case "renewLease", "closeLease" ->

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
+import tools.jackson.databind.ObjectMapper;
 
 /** The rows for the routes of the HTTP API and for the other pages on its port. */
 final class HttpWays {
@@ -58,7 +59,7 @@ final class HttpWays {
     }
 
     static List<Way> all() {
-        return Stream.of(znodes(), trees(), sessions(), clients(), tenants(), pages(), commands())
+        return Stream.of(znodes(), subtrees(), trees(), sessions(), clients(), tenants(), pages(), commands())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -127,6 +128,51 @@ final class HttpWays {
                                 "{\"steps\":[{\"delete\":\"" + server.plant() + "\"}]}")),
                 new Way("route GET /v1/changes/{path}", Gate.HTTP_LOGIN, Who.READERS, HttpWays::changes)
                         .showingSecret());
+    }
+
+    private static List<Way> subtrees() {
+        String acl = "{\"acl\":[{\"scheme\":\"world\",\"id\":\"anyone\",\"permissions\":\"r\"}]}";
+        return List.of(
+                route("GET /v1/exports/{path}", Who.READERS, server -> KAFKA + "?open=true")
+                        .showingSecret(),
+                route("GET /v1/matches/{path}", Who.READERS, server -> KAFKA + "?text=e&values=true"),
+                route("GET /v1/queues/{path}", Who.READERS, server -> KAFKA),
+                route("GET /v1/listings/{path}", Who.READERS, server -> KAFKA),
+                new Way("route POST /v1/restores/{path}", Gate.HTTP_LOGIN, Who.TRUSTED_OPERATORS, HttpWays::restore),
+                new Way(
+                        "route PUT /v1/subtree-acls/{path}",
+                        Gate.HTTP_LOGIN,
+                        Who.OWNERS,
+                        (caller, server) ->
+                                send(caller, server, "PUT /v1/subtree-acls" + server.plant() + "?dryRun=true", acl)),
+                new Way("route POST /v1/plans", Gate.HTTP_LOGIN, Who.OWNERS, HttpWays::applyPlan));
+    }
+
+    /** A restore also needs the permissions on its subtree, so an operator gets as far as the missing one. */
+    private static Seen restore(Caller caller, GuardedServer server) throws Exception {
+        String target = "POST /v1/restores/missing?at=0s";
+        HttpResponse<String> reply = server.http(caller)
+                .send(request(caller, server, target, "").build(), HttpResponse.BodyHandlers.ofString());
+        while (reply.statusCode() == 202) {
+            String next = target + "&reading="
+                    + new ObjectMapper().readTree(reply.body()).get("reading").asString();
+            reply = server.http(caller)
+                    .send(request(caller, server, next, "").build(), HttpResponse.BodyHandlers.ofString());
+        }
+        assertThat(reply.statusCode()).as(reply.body()).isIn(401, 403, 404);
+        return new Seen(reply.statusCode() == 404, reply.body());
+    }
+
+    private static Seen applyPlan(Caller caller, GuardedServer server) throws Exception {
+        String target = "POST /v1/plans?root=" + server.plant();
+        Seen plan = send(caller, server, target, "child: x");
+        return plan.isAllowed()
+                ? send(
+                        caller,
+                        server,
+                        target + "&approve=" + plan.text().replaceFirst("(?s).*\"fingerprint\" : \"(\\w+).*", "$1"),
+                        "child: x")
+                : plan;
     }
 
     private static List<Way> trees() {

@@ -215,7 +215,8 @@ final class WaysInTest {
                         || (grant.equals(KAFKA + " rw") && way.name().matches(SETS_DATA));
             case USERS_OF_ROOT -> way.name().endsWith("with the data of children");
             case FINDERS -> false;
-            case TRUSTED_OPERATORS -> !way.name().matches("path PAST|route GET /v1/(log|past)/.*");
+            case TRUSTED_OPERATORS ->
+                !way.name().matches("path PAST|route GET /v1/(log|past)/.*|route POST /v1/restores/.*");
             case NOBODY, SUPER_USER, NAMED_OPERATORS, OPERATORS, REMOVERS, EVERYBODY -> true;
         };
     }

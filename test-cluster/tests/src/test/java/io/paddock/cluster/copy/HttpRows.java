@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -33,10 +34,13 @@ final class HttpRows {
             "deleteZnode",
             "downloadBackup",
             "endSession",
+            "findQueues",
+            "findText",
             "findZnodes",
             "finishRotation",
             "followChanges",
             "listBackups",
+            "listChildren",
             "listLimits",
             "listRevisions",
             "listServers",
@@ -44,8 +48,10 @@ final class HttpRows {
             "listTenants",
             "listWatchers",
             "openLease",
+            "planRestore",
             "putAcl",
             "putLimit",
+            "putSubtreeAcl",
             "putZnode",
             "readAcl",
             "readHealth",
@@ -79,8 +85,18 @@ final class HttpRows {
                                 "readTree",
                                 "tree",
                                 (from, file) -> JSON.writeValue(file.toFile(), send("GET", "trees" + from, ""))),
-                        new CopyRows.Exporter("readPastTree", "tree", this::exportPast)),
-                List.of(new CopyRows.Importer("importZnodes", "tree", this::importTree)));
+                        new CopyRows.Exporter("readPastTree", "tree", this::exportPast),
+                        new CopyRows.Exporter(
+                                "exportTree",
+                                "yaml",
+                                (from, file) -> Files.writeString(
+                                        file,
+                                        send("GET", "exports" + from + "?portable=true", "")
+                                                .get("text")
+                                                .asString()))),
+                List.of(
+                        new CopyRows.Importer("importZnodes", "tree", this::importTree),
+                        new CopyRows.Importer("planSource", "yaml", this::importSource)));
     }
 
     /** Returns the names of all operations of the server. */
@@ -97,6 +113,13 @@ final class HttpRows {
                     "");
         }
         JSON.writeValue(file.toFile(), reply);
+    }
+
+    private void importSource(Path file, String to) throws IOException, InterruptedException {
+        String source = Files.readString(file);
+        String fingerprint =
+                send("POST", "plans?root=" + to, source).get("fingerprint").asString();
+        send("POST", "plans?root=" + to + "&approve=" + fingerprint, source);
     }
 
     private void importTree(Path file, String to) throws IOException, InterruptedException {
