@@ -2,6 +2,7 @@ package io.paddock.server.admin.load;
 
 import io.paddock.server.metrics.Load;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The load of the whole ensemble: requests and bytes per second, and the current watches. Each list has the heaviest by
@@ -13,8 +14,17 @@ public record LoadReport(Load total, List<Client> clients, List<Subtree> subtree
     /** A client, whose address is empty if it has disconnected. */
     public record Client(long session, String address, int server, Load load) {}
 
-    /** A znode with its descendants. The root stands only for itself. */
-    public record Subtree(String path, Load load) {}
+    /**
+     * A znode with its descendants. The root stands only for itself.
+     *
+     * @param shares the loads of its heaviest sessions by each measure
+     */
+    public record Subtree(String path, Load load, Map<Long, Load> shares) {
+        /** Creates one whose sessions are unknown. */
+        public Subtree(String path, Load load) {
+            this(path, load, Map.of());
+        }
+    }
 
     /** Returns the sessions of the clients that are connected. */
     public List<Long> connectedSessions() {
@@ -26,7 +36,13 @@ public record LoadReport(Load total, List<Client> clients, List<Subtree> subtree
 
     /** Returns a copy without the clients. */
     public LoadReport withoutClients() {
-        return new LoadReport(total, List.of(), subtrees, silentServers);
+        return new LoadReport(
+                total,
+                List.of(),
+                subtrees.stream()
+                        .map(subtree -> new Subtree(subtree.path(), subtree.load()))
+                        .toList(),
+                silentServers);
     }
 
     /** Returns lines {@code key=value} for clients of the ensemble. The fields of a value are separated by spaces. */

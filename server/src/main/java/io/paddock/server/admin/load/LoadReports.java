@@ -72,6 +72,7 @@ public final class LoadReports {
         Load total = Load.NONE;
         Map<Long, LoadReport.Client> clients = new HashMap<>();
         Map<String, Load> subtrees = new HashMap<>();
+        Map<String, Map<Long, Load>> shares = new HashMap<>();
         List<Integer> silent = new ArrayList<>();
         for (Map.Entry<Integer, Optional<DescribeLoad.Reply>> server : answers.entrySet()) {
             if (server.getValue().isEmpty()) {
@@ -87,9 +88,12 @@ public final class LoadReports {
                         LoadReports::moved);
             }
             reply.subtrees().forEach(subtree -> subtrees.merge(subtree.path(), subtree.load(), Load::plus));
+            reply.shares()
+                    .forEach(share -> shares.computeIfAbsent(share.path(), _ -> new HashMap<>())
+                            .merge(share.session(), share.load(), Load::plus));
         }
         subtrees.keySet().removeIf(path -> !isVisible(path, isReadable));
-        return new LoadReport(total, heaviestClients(clients), heaviestSubtrees(subtrees), silent);
+        return new LoadReport(total, heaviestClients(clients), heaviestSubtrees(subtrees, shares), silent);
     }
 
     /** Combines the loads of a session that has moved between servers. */
@@ -117,7 +121,8 @@ public final class LoadReports {
                 .toList();
     }
 
-    private static List<LoadReport.Subtree> heaviestSubtrees(Map<String, Load> all) {
+    private static List<LoadReport.Subtree> heaviestSubtrees(
+            Map<String, Load> all, Map<String, Map<Long, Load>> shares) {
         Map<String, Load> distinct = new HashMap<>(all);
         all.forEach((path, load) -> {
             String parent = ZnodePath.isRoot(path) ? path : ZnodePath.parentOf(path);
@@ -127,7 +132,10 @@ public final class LoadReports {
         });
         return new TreeMap<>(LoadTable.heaviest(distinct, ROWS))
                 .entrySet().stream()
-                        .map(entry -> new LoadReport.Subtree(entry.getKey(), entry.getValue()))
+                        .map(entry -> new LoadReport.Subtree(
+                                entry.getKey(),
+                                entry.getValue(),
+                                LoadTable.heaviest(shares.getOrDefault(entry.getKey(), Map.of()), 1)))
                         .sorted(Comparator.comparing(LoadReport.Subtree::load, BY_REQUESTS))
                         .toList();
     }

@@ -51,7 +51,21 @@ public final class OwnLoad {
         List<DescribeLoad.Subtree> subtrees = new ArrayList<>();
         LoadTable.heaviest(sums.subtrees(), SUBTREES)
                 .forEach((path, load) -> subtrees.add(new DescribeLoad.Subtree(path, load)));
-        return new DescribeLoad.Reply(sums.total(), heaviestClients(sums), subtrees);
+        return new DescribeLoad.Reply(sums.total(), heaviestClients(sums), subtrees, shares(sums, subtrees));
+    }
+
+    /** Returns the heaviest session of each subtree by each measure. */
+    private static List<DescribeLoad.Share> shares(LoadSums sums, List<DescribeLoad.Subtree> subtrees) {
+        Map<String, Map<Long, Load>> byPath = new HashMap<>();
+        sums.causes()
+                .forEach((cause, load) -> byPath.computeIfAbsent(cause.path(), _ -> new HashMap<>())
+                        .put(cause.session(), load));
+        List<DescribeLoad.Share> shares = new ArrayList<>();
+        for (DescribeLoad.Subtree subtree : subtrees) {
+            LoadTable.heaviest(byPath.getOrDefault(subtree.path(), Map.of()), 1)
+                    .forEach((session, load) -> shares.add(new DescribeLoad.Share(subtree.path(), session, load)));
+        }
+        return shares;
     }
 
     private void addWatches(LoadSums sums) {
@@ -62,13 +76,14 @@ public final class OwnLoad {
             if (count > 0) {
                 int wanted = (int) Math.min(count, Math.max(WATCH_SAMPLES_MIN, part * count));
                 sums.addClient(session, new Load(0, 0, count));
-                addPaths(sums, watches.somePathsOf(client, wanted), count, Math.max(1, count / wanted));
+                addPaths(sums, session, watches.somePathsOf(client, wanted), count, Math.max(1, count / wanted));
             }
         });
     }
 
     /** @param step the distance between two samples among the paths that only this client watches */
-    private static void addPaths(LoadSums sums, WatchedPaths<ConnectedClient> paths, int count, int step) {
+    private static void addPaths(
+            LoadSums sums, long session, WatchedPaths<ConnectedClient> paths, int count, int step) {
         int shared = count;
         for (Texts own : paths.own()) {
             shared -= own.size();
@@ -76,12 +91,13 @@ public final class OwnLoad {
             for (int left = own.size(); path.next(); left--) {
                 if ((own.size() - left) % step == 0) {
                     String text = new String(path.array(), path.offset(), path.length(), StandardCharsets.UTF_8);
-                    sums.addPath(RequestLoad.subtreeOf(text), new Load(0, 0, Math.min(step, left)));
+                    sums.addPath(session, RequestLoad.subtreeOf(text), new Load(0, 0, Math.min(step, left)));
                 }
             }
         }
         for (String path : paths.shared()) {
             sums.addPath(
+                    session,
                     RequestLoad.subtreeOf(path),
                     new Load(0, 0, Math.max(1, (double) shared / paths.shared().size())));
         }

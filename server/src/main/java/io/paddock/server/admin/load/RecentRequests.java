@@ -34,7 +34,7 @@ final class RecentRequests {
         samples.drain(sample -> {
             Load load = new Load(sample.weight(), sample.weight() * sample.bytes(), 0);
             current.addClient(sample.session(), load);
-            current.addPath(sample.path(), load);
+            current.addPath(sample.session(), sample.path(), load);
         });
         long now = nanos.getAsLong();
         if (now - periods.getLast().beginNanos() >= PERIOD_NANOS) {

@@ -69,6 +69,11 @@ final class QuestionCodecTest {
                             List.of(new DescribeLoad.Client(31, "", LOAD)),
                             List.of(new DescribeLoad.Subtree("/a b", LOAD)))),
             new Example<>(
+                    "load-with-shares",
+                    new DescribeLoad(),
+                    new DescribeLoad.Reply(
+                            LOAD, List.of(), List.of(), List.of(new DescribeLoad.Share("/a b", 31, LOAD)))),
+            new Example<>(
                     "backups",
                     new ListBackups(),
                     new ListBackups.Reply(
