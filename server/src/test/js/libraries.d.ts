@@ -3,6 +3,12 @@ declare module '*/js-yaml.js' {
   export * from 'js-yaml';
   export const types: Record<string, import('js-yaml').Type>;
 }
+declare module '*/diff-arrays.js' {
+  export {diffArrays} from 'diff';
+}
+declare module '*/xml-validator.js' {
+  export function validate(text: string): true | import('fast-xml-parser').ValidationError;
+}
 declare module '*/codemirror.js';
 declare module '*/codemirror-brackets.js';
 declare module '*/codemirror-json.js';

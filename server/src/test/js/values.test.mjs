@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
-import {aclText, parseAcl} from '../../main/resources/io/paddock/server/http/console/acl.js';
+import {aclText} from '../../main/resources/io/paddock/server/http/console/acl.js';
 import {fromHexDigits, hasSameData, hexDigits, size} from '../../main/resources/io/paddock/server/http/console/bytes.js';
 import {compare} from '../../main/resources/io/paddock/server/http/console/diff.js';
 import {Failure} from '../../main/resources/io/paddock/server/http/console/failure.js';
 import {bestFormat, FORMATS} from '../../main/resources/io/paddock/server/http/console/formats.js';
+import {indentedJson} from '../../main/resources/io/paddock/server/http/console/json.js';
 import {LANGUAGES, languageOf} from '../../main/resources/io/paddock/server/http/console/languages.js';
-import {comparePaths, isWithin} from '../../main/resources/io/paddock/server/http/console/paths.js';
+import {rowsOf} from '../../main/resources/io/paddock/server/http/console/log-rows.js';
+import {commonRoot, isWithin} from '../../main/resources/io/paddock/server/http/console/paths.js';
 import {duration} from '../../main/resources/io/paddock/server/http/console/units.js';
 
 const text = data => ({data, encoding: 'text'});
@@ -51,27 +54,44 @@ test('a comparison keeps the common lines', () => {
   assert.deepEqual(compare('a\nb\nc', 'b\nc\nd').map(({kind}) => kind), ['removed', 'same', 'same', 'added']);
 });
 
-test('the name in a certificate may contain commas', () => {
-  assert.deepEqual(parseAcl('x509:CN=a,OU=b:wr, ip:::1:'), [{scheme: 'x509', id: 'CN=a,OU=b', permissions: 'rw'}, {scheme: 'ip', id: '::1', permissions: ''}]);
-});
-
-test('any name in an ACL is written as the shell writes it, and is read back', () => {
+test('any name in an ACL is written as the shell writes it', () => {
   const entry = id => ({scheme: 'sasl', id, permissions: 'r'});
   assert.equal(aclText([entry('a:r,world:anyone'), entry('"\n')]), String.raw`"sasl:a:r\u002cworld:anyone":r,"sasl:\"\u000a":r`);
-  const parts = ['a', ':r,world:anyone', ',', ':', ',OU=x', '\\', '"', ' ', '\n', '\u001b', '\u2028', '\u{e0041}', '\\u002c'];
-  for (const id of parts.flatMap(one => parts.flatMap(two => parts.map(three => one + two + three)))) {
-    const text = aclText([entry(id), entry(id)]);
-    assert.deepEqual(parseAcl(text), [entry(id), entry(id)]);
-    assert.doesNotMatch(text, /[\p{C}\p{Zl}]/u);
-  }
 });
 
 test('a sibling with a longer name is not a descendant', () => {
-  assert.deepEqual(['/a-b', '/a/b', '/a'].sort(comparePaths), ['/a', '/a/b', '/a-b']);
+  assert.equal(commonRoot(['/a/b/c', '/a/b-c']), '/a');
   assert.ok(!isWithin('/a', '/a-b'));
 });
 
 test('times and sizes have suitable units', () => {
   assert.deepEqual([999, 60_000, 11_520_000].map(duration), ['999 ms', '1 min', '3 h 12 min']);
   assert.deepEqual([1, 1536].map(size), ['1 byte', '1.5 KiB']);
+});
+
+test('the tests use the versions of the libraries that the server bundles', () => {
+  const {devDependencies} = JSON.parse(readFileSync('package.json', 'utf8'));
+
+  for (const name of ['js-yaml', 'diff', 'fast-xml-parser']) {
+    assert.ok(readFileSync('pom.xml', 'utf8').includes(`<${name}.version>${devDependencies[name]}<`), name);
+  }
+});
+
+test('indenting JSON changes only its white space', () => {
+  assert.equal(indentedJson('{"b":1.10,"2":[ ],"b":"\\",: [ "}'), '{\n  "b": 1.10,\n  "2": [],\n  "b": "\\",: [ "\n}');
+  assert.equal(indentedJson('{a: 1}'), undefined);
+});
+
+test('a run of deletions is one row for each subtree, whatever other sessions do meanwhile', () => {
+  const rows = (...lines) => rowsOf(lines.map((line, index) => {
+    const [session, operation, path, time = 0] = line.split(' ');
+    return {session, operation, path, time: Number(time), zxid: `0x${index + 1}`, user: '', address: ''};
+  })).map(({root, changes}) => `${root} ${changes[0].zxid} ${changes.length}`);
+
+  assert.deepEqual(rows('a delete /k/x/1', 'b set /other', 'a delete /k/x', 'a delete /k/y', 'a delete /k'), ['/k 0x1 4', '/other 0x2 1']);
+  assert.deepEqual(rows('a delete /k/x', 'a delete /k/y'), ['/k 0x1 2']);
+  assert.deepEqual(rows('a delete /k/x', 'a delete /k', 'a delete /l'), ['/l 0x3 1', '/k 0x1 2']);
+  assert.deepEqual(rows('a delete /k/x', 'b delete /k'), ['/k 0x2 1', '/k/x 0x1 1']);
+  assert.deepEqual(rows('a delete /k/x', 'a delete /k 600000'), ['/k 0x2 1', '/k/x 0x1 1']);
+  assert.deepEqual(rows('a delete /k/x', 'a create /k/y', 'a delete /k/y'), ['/k/y 0x3 1', '/k 0x2 1', '/k/x 0x1 1']);
 });

@@ -14,7 +14,7 @@
   };
   window.fetch = async (address, options) => {
     network.running++;
-    network.writes += Number(options?.method !== 'GET' && !String(address).includes('dryRun=true'));
+    network.writes += Number(options?.method !== 'GET' && !/dryRun=true|\/v1\/(?:plans|restores)(?!.*approve=)/.test(String(address)));
     try {
       await gate;
       const response = await realFetch(address, options);

@@ -7,6 +7,7 @@ import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.metrics.Load;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The operations that report the health of the ensemble and the cause of its load. Both work without a leader. */
 final class Diagnosis {
@@ -65,6 +66,13 @@ final class Diagnosis {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", subtree.path());
         fields.put("load", load(subtree.load()));
+        fields.put(
+                "clients",
+                new TreeMap<>(subtree.shares())
+                        .entrySet().stream()
+                                .map(share -> new TreeMap<>(
+                                        Map.of("session", Json.hex(share.getKey()), "load", load(share.getValue()))))
+                                .toList());
         return fields;
     }
 

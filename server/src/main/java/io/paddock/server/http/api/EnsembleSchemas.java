@@ -67,6 +67,7 @@ final class EnsembleSchemas {
                         field("trusted", FLAG.meaning("Whether it may also use the past and limits.")),
                         field("snapshotEnabled", FLAG),
                         field("restoreEnabled", FLAG),
+                        field("ttlEnabled", FLAG.meaning("Whether the server creates znodes with a TTL.")),
                         field(
                                 "raisesSequences",
                                 FLAG.meaning("Whether an import raises sequence numbers in its transaction.")),
@@ -139,7 +140,13 @@ final class EnsembleSchemas {
                         field("server", INT),
                         field("load", named("Load")),
                         CONNECTION));
-        all.put("SubtreeLoad", object(field("path", TEXT), field("load", named("Load"))));
+        all.put(
+                "SubtreeLoad",
+                object(
+                        field("path", TEXT),
+                        field("load", named("Load")),
+                        field("clients", listOf(named("LoadShare")).meaning("Its heaviest session by each measure."))));
+        all.put("LoadShare", object(field("session", HEX), field("load", named("Load"))));
     }
 
     private static void sessions(Map<String, Schema> all) {

@@ -33,6 +33,7 @@ record Rights(boolean isSuper, boolean isOperator, boolean isTrusted, boolean al
         fields.put("trusted", rights.isTrusted);
         fields.put("snapshotEnabled", rights.allowsSnapshots);
         fields.put("restoreEnabled", rights.allowsRestores);
+        fields.put("ttlEnabled", exchange.server().gate().rules().hasExtendedTypes());
         fields.put("raisesSequences", true);
         exchange.lastingPassword().ifPresent(password -> fields.put("password", password));
         return Json.reply(200, fields, Map.of());

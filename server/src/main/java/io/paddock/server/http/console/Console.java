@@ -33,19 +33,29 @@ public final class Console implements HttpService {
     private static final String PAGE = "/";
     private static final String FOLDER = "/console/";
     private static final String INDEX = "index.html";
-    private static final String CODEMIRROR = "/META-INF/resources/webjars/codemirror/5.65.21/";
+    private static final String WEBJARS = "/META-INF/resources/webjars/";
+    private static final String CODEMIRROR = WEBJARS + "codemirror/5.65.21/";
+    private static final String DIFF = WEBJARS + "diff/8.0.4/libesm/diff/";
+    private static final String XML = WEBJARS + "fast-xml-parser/5.8.0/src/";
 
-    /** Libraries in jars of their own. The versions are the same as in the pom. */
-    private static final Map<String, String> LIBRARIES = Map.of(
-            "js-yaml.js", "/META-INF/resources/webjars/js-yaml/4.3.3/dist/js-yaml.mjs",
-            "codemirror.css", CODEMIRROR + "lib/codemirror.css",
-            "codemirror.js", CODEMIRROR + "lib/codemirror.js",
-            "codemirror-brackets.js", CODEMIRROR + "addon/edit/matchbrackets.js",
-            "codemirror-run.js", CODEMIRROR + "addon/runmode/runmode.js",
-            "codemirror-json.js", CODEMIRROR + "mode/javascript/javascript.js",
-            "codemirror-properties.js", CODEMIRROR + "mode/properties/properties.js",
-            "codemirror-xml.js", CODEMIRROR + "mode/xml/xml.js",
-            "codemirror-yaml.js", CODEMIRROR + "mode/yaml/yaml.js");
+    /**
+     * Libraries in jars of their own. The versions are the same as in the pom. A module that imports another one decides
+     * its name.
+     */
+    private static final Map<String, String> LIBRARIES = Map.ofEntries(
+            Map.entry("js-yaml.js", WEBJARS + "js-yaml/4.3.3/dist/js-yaml.mjs"),
+            Map.entry("diff-arrays.js", DIFF + "array.js"),
+            Map.entry("base.js", DIFF + "base.js"),
+            Map.entry("xml-validator.js", XML + "validator.js"),
+            Map.entry("util.js", XML + "util.js"),
+            Map.entry("codemirror.css", CODEMIRROR + "lib/codemirror.css"),
+            Map.entry("codemirror.js", CODEMIRROR + "lib/codemirror.js"),
+            Map.entry("codemirror-brackets.js", CODEMIRROR + "addon/edit/matchbrackets.js"),
+            Map.entry("codemirror-run.js", CODEMIRROR + "addon/runmode/runmode.js"),
+            Map.entry("codemirror-json.js", CODEMIRROR + "mode/javascript/javascript.js"),
+            Map.entry("codemirror-properties.js", CODEMIRROR + "mode/properties/properties.js"),
+            Map.entry("codemirror-xml.js", CODEMIRROR + "mode/xml/xml.js"),
+            Map.entry("codemirror-yaml.js", CODEMIRROR + "mode/yaml/yaml.js"));
 
     /** A reference in the page, to which the version is added. */
     private static final Pattern REFERENCE = Pattern.compile("\"console/([a-z-]+\\.(?:css|js|svg))\"");

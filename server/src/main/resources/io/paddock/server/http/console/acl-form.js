@@ -1,10 +1,11 @@
 import {PERMISSIONS} from './acl.js';
-import {dryRun, user} from './api.js';
-import {notify, openDialog} from './dialog.js';
+import {dryRun, sentence, user} from './api.js';
+import {field, openDialog, report} from './dialog.js';
 import {button, element, fill} from './dom.js';
 import {Failure} from './failure.js';
 import {ownerWarning} from './owner-warning.js';
 import {encoded} from './paths.js';
+import {counted} from './units.js';
 
 const SCHEMES = {
   world: {title: 'Anyone', id: 'anyone'},
@@ -14,14 +15,16 @@ const SCHEMES = {
   sasl: {title: 'SASL user', example: 'name'},
   x509: {title: 'Certificate', example: 'CN=app,O=Example'},
 };
+const EXTENTS = {'': 'Choose: children do not inherit an ACL', 'subtree-acls': 'This znode and everything below it', acls: 'Only this znode'};
 const LABELS = {r: 'Read', w: 'Write', c: 'Create', d: 'Delete', a: 'Admin'};
 
 /**
  * Lets the user change an ACL. The server first computes what the new one would leave to the user, who must confirm a loss.
  *
  * @param loaded the reply of GET /v1/acls
+ * @param hasChildren whether the user must choose between the znode and its subtree
  */
-export function openAclForm({path, acl, version, granted}, saved) {
+export function openAclForm({path, acl, version, granted}, hasChildren, saved) {
   const rows = new Map();
   const list = element('div.entries');
   const warning = element('div.lockout');
@@ -36,6 +39,8 @@ export function openAclForm({path, acl, version, granted}, saved) {
     list.append(row.place);
     changed();
   };
+  const extent = element('select', {name: 'extent', required: true, oninput: changed},
+    Object.entries(EXTENTS).map(([value, text]) => element('option', {value}, text)));
   acl.forEach(add);
   list.addEventListener('input', changed);
   const ending = new AbortController();
@@ -50,7 +55,8 @@ export function openAclForm({path, acl, version, granted}, saved) {
       list,
       element('div.bar', {},
         button('Add an entry', () => add({scheme: 'digest', id: '', permissions: 'r'})),
-        element('span.hint', {}, 'Create and Delete concern the children. Children do not inherit this ACL.')),
+        element('span.hint', {}, 'Create and Delete concern the children.')),
+      hasChildren && field('Applies to', extent, 'A client that creates a znode later chooses its ACL. To confine applications for good, make them tenants.'),
       warning,
     ],
     action: 'Save',
@@ -62,18 +68,20 @@ export function openAclForm({path, acl, version, granted}, saved) {
       if (rows.size === 0) {
         throw new Failure('An ACL needs at least one entry.');
       }
-      const address = `acls${encoded(path)}`;
+      const address = `${hasChildren ? extent.value : 'acls'}${encoded(path)}`;
       const json = {acl: entries(), version};
-      const isMeant = form.elements.isMeant?.checked && warned === JSON.stringify(json);
-      const after = await dryRun('PUT', address, {json, signal: attempt.signal}).catch(explainConflict);
+      const isSlow = address.startsWith('subtree');
+      const isMeant = form.elements.isMeant?.checked && warned === address + JSON.stringify(json);
+      const after = await dryRun('PUT', address, {json, isSlow, signal: attempt.signal}).catch(explainConflict);
       const lost = Object.keys(PERMISSIONS).filter(letter => granted.includes(letter) && !after.granted.includes(letter));
-      if (lost.length > 0 && !isMeant) {
-        warned = JSON.stringify(json);
-        fill(warning, lockout(lost, after.acl));
+      if ((lost.length > 0 || isSlow) && !isMeant) {
+        warned = address + JSON.stringify(json);
+        fill(warning, consequences(lost, after));
         return false;
       }
-      await attempt.write('PUT', address, {json}).catch(explainConflict);
-      notify(`Saved the ACL of ${path}`);
+      const {znodes, complete = true} = await attempt.write('PUT', address, {json, isSlow}).catch(explainConflict);
+      report(`Saved the ACL of ${znodes ? `${counted(znodes, 'znode')} in ` : ''}${path}`,
+        complete ? [] : ['Clients keep creating znodes with other ACLs here. Change those clients, and save again.']);
       return true;
     },
   });
@@ -83,10 +91,12 @@ function explainConflict(failure) {
   throw failure.status === 412 ? new Failure('Another client has changed this ACL meanwhile. Cancel, and begin again.') : failure;
 }
 
-function lockout(lost, acl) {
+/** @param after the reply of the dry run, which counts the znodes of a subtree */
+function consequences(lost, {acl, znodes, changed, warnings = []}) {
   const others = acl.some(({permissions}) => permissions.includes('a')) ? 'another entry with Admin, or the super user' : 'the super user';
   return element('div.warning', {role: 'alert'},
-    element('p', {},
+    znodes && element('p', {}, `This changes ${changed.toLocaleString()} of ${counted(znodes, 'znode')}. `, warnings.map(sentence).join(' ')),
+    lost.length > 0 && element('p', {},
       lost.includes('a') && element('strong', {}, `This locks you out. Only ${others} can undo it. `),
       `As ${user()}, you could no longer: ${lost.map(letter => PERMISSIONS[letter]).join(', ')}.`),
     element('label.check', {}, element('input', {type: 'checkbox', name: 'isMeant'}), 'I mean it'));

@@ -1,8 +1,3 @@
-import {Failure} from './failure.js';
-import {parseJson} from './json.js';
-
-export const OPEN = 'world:anyone:cdrwa';
-
 export const PERMISSIONS = {
   r: 'read',
   w: 'change the data',
@@ -61,37 +56,6 @@ function quoted(identity) {
 
 export function aclText(acl) {
   return acl.map(entryText).join(',');
-}
-
-/** Returns the scheme and the id of `scheme:id`, with or without quotes, or nothing if the text has another form. */
-function identityIn(text) {
-  const partsOf = identity => /^([^:]*):(.*)$/s.exec(identity)?.slice(1) ?? [];
-  if (!text.startsWith('"')) {
-    return partsOf(text).map(stripped);
-  }
-  return parseJson(text) ? partsOf(JSON.parse(text)) : [];
-}
-
-function stripped(text) {
-  return text.replace(/^[ \t\r\n]+|[ \t\r\n]+$/g, '');
-}
-
-/** Reads an ACL as the shell does. */
-export function parseAcl(text) {
-  return text.split(SEPARATOR).map(entry => {
-    const [identity = '', letters = ''] = /^(.*):([^:]*)$/s.exec(entry)?.slice(1).map(stripped) ?? [];
-    const [scheme, id] = identityIn(identity);
-    if (id === undefined || /[^cdrwa]/.test(letters)) {
-      throw new Failure(`“${entry}” is not an ACL entry such as ${OPEN}.`);
-    }
-    return {scheme, id, permissions: [...'cdrwa'].filter(letter => letters.includes(letter)).join('')};
-  });
-}
-
-/** Returns whether two ACLs have the same entries, in any order. */
-export function isSameAcl(one, other) {
-  const [left, right] = [one, other].map(acl => [...new Set(acl.map(entryText))].sort().join());
-  return left === right;
 }
 
 /** Returns whether the server has hidden a password hash in an ACL, because the user lacks the permission Admin. */

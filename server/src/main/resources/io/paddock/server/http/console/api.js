@@ -13,6 +13,7 @@ const UNAVAILABLE = [429, 502, 503, 504];
 
 /** Kept in memory only, so it is gone when the page is closed or loaded again. */
 let credentials = GUEST;
+/** @type {Record<string, boolean>} */
 let granted = {};
 /** Ends the reads of a user, so that none is repeated for the next user, or shown to that one. */
 let loginEnding = new AbortController();
@@ -47,6 +48,16 @@ function use(next, rights) {
   login.dispatchEvent(new Event('change'));
 }
 
+/** Returns a signal that is aborted when the present login ends. */
+export function loginEnd() {
+  return loginEnding.signal;
+}
+
+/** Gives the present login the rights that the server has reported since. */
+export function changeRights(next) {
+  use(credentials, next);
+}
+
 /** Returns the name of the user, or an empty text. */
 export function user() {
   if (credentials === CERTIFICATE) {
@@ -69,9 +80,9 @@ export class RequestFailure extends Failure {
   }
 }
 
-/** The server's explanations begin in lower case, and have no full stop. */
-function sentence(text) {
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+/** Most of the server's explanations begin in lower case, and have no full stop. */
+export function sentence(text) {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1).replace(/\.$/, '')}.`;
 }
 
 function authorization(text) {
@@ -104,7 +115,7 @@ async function send(method, path, {body, json, headers = {}, signal, as = creden
       },
     });
     if (!response.ok) {
-      throw await failureIn(response);
+      throw as === GUEST && response.status === 401 ? new RequestFailure(401, 'AuthFailed', 'Log in to see this.') : await failureIn(response);
     }
     if (isFile) {
       return {name: /filename="(.*)"/.exec(response.headers.get('Content-Disposition'))[1], data: await response.blob()};
@@ -131,7 +142,7 @@ async function failureIn(response) {
 
 /** Reads from the server, and fails at once if it cannot be reached. */
 export function readOnce(path, {signal = undefined} = {}) {
-  return send('GET', path, {signal});
+  return send('GET', path, {signal: AbortSignal.any([signal, loginEnding.signal].filter(each => each))});
 }
 
 /** Returns the `name` and the `data` of a file, however long that takes. */
@@ -144,7 +155,7 @@ export function download(path) {
  *
  * @param path what follows /v1/
  */
-export async function read(path, {signal: own = undefined} = {}) {
+export async function read(path, {signal: own = /** @type {AbortSignal | undefined} */ (undefined)} = {}) {
   const signal = AbortSignal.any([own, loginEnding.signal].filter(each => each));
   const report = watchRequest();
   try {
@@ -179,11 +190,22 @@ export function dryRun(method, path, options) {
   return send(method, `${path}?dryRun=true`, options);
 }
 
+/** Sends a request to its end. While the server replays its log, it returns the progress, and the request is repeated. */
+export async function ask(method, path, options = {}) {
+  const same = {as: credentials, ...options};
+  let reply = await send(method, path, same);
+  while (reply.reading) {
+    options.progress?.(reply.percent);
+    reply = await send(method, `${path}&reading=${reply.reading}`, same);
+  }
+  return reply;
+}
+
 /** Changes something. Never tries again by itself, because a write without a reply may have been executed. */
 export async function write(method, path, options = {}) {
   const report = watchRequest();
   try {
-    return await send(method, path, options);
+    return await ask(method, path, options);
   } catch (failure) {
     if (failure.status === 0) {
       failure.message += ' The change may or may not have been made: check that before you repeat it.';
@@ -201,6 +223,11 @@ export function check(name, password) {
 
 /** Returns the address of a znode in the API. */
 export function znode(path, parameters = {}) {
-  const query = new URLSearchParams(parameters).toString();
-  return `znodes${encoded(path)}${query === '' ? '' : `?${query}`}`;
+  return address(`znodes${encoded(path)}`, parameters);
+}
+
+/** Adds the parameters to an address, except those that are empty or false. */
+export function address(path, parameters) {
+  const given = Object.entries(parameters).filter(([, value]) => value !== '' && value !== false && value !== undefined);
+  return given.length === 0 ? path : `${path}?${new URLSearchParams(given)}`;
 }

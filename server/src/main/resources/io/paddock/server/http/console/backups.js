@@ -1,6 +1,6 @@
-import {download, read, rights, user, write} from './api.js';
+import {download, loginEnd, read, rights, user, write} from './api.js';
 import {size} from './bytes.js';
-import {notify} from './dialog.js';
+import {notify, report} from './dialog.js';
 import {button, element, fill, saveFile, titles} from './dom.js';
 import {messageOf} from './failure.js';
 import {openLogin, operatorsOnly} from './login.js';
@@ -12,28 +12,27 @@ const POLL_MS = 5000;
 /** Returns a section with the backups of each server, and buttons that save and download one. */
 export function backupsSection(signal) {
   const place = element('section.backups');
-  let failed = '';
+  const writer = loginEnd();
   let isDownloading = false;
+  const fail = (title, failure) => !writer.aborted && report(title, [messageOf(failure)]);
   const show = found => {
     const save = async () => {
       try {
-        failed = '';
         show(await write('POST', 'backups'));
         notify('Saving a backup');
       } catch (failure) {
-        failed = messageOf(failure);
-        show(found);
+        fail('No backup was begun', failure);
       }
     };
     const fetchOne = async () => {
-      [failed, isDownloading] = ['', true];
+      isDownloading = true;
       show(found);
       try {
         const {name, data} = await download('backups/current');
         saveFile(name, data);
         notify(`Downloaded ${name}, ${size(data.size)}`);
       } catch (failure) {
-        failed = `The download has failed. ${messageOf(failure)}`;
+        fail('The download has failed', failure);
       }
       isDownloading = false;
       show(found);
@@ -42,7 +41,7 @@ export function backupsSection(signal) {
     fill(place,
       element('h2', {}, 'Backups'),
       element('p.hint', {}, 'In the shell, ', element('code', {}, 'snapshot restore FILE'), ' restores one.'),
-      (failed || found.failure) && element('p.error', {role: 'alert'}, failed || `The last backup failed: ${found.failure}`),
+      found.failure && element('p.error', {role: 'alert'}, `The last backup failed: ${found.failure}`),
       obstacle() ?? element('div.actions', {},
         button(found.saving ? 'Saving…' : 'Save a backup', save, {disabled: found.saving, title: `On server ${found.server}`}),
         button(isDownloading ? 'Downloading…' : 'Download a backup', fetchOne, {disabled: isDownloading, title: 'Of the current tree'})),

@@ -1,4 +1,5 @@
-import {read, znode} from './api.js';
+import {aclText, hidesHashes} from './acl.js';
+import {read, rights, znode} from './api.js';
 import {CodeField} from './code.js';
 import {field, notify, openDialog} from './dialog.js';
 import {element, fill} from './dom.js';
@@ -34,11 +35,12 @@ const options = texts => Object.entries(texts).map(([value, text]) => element('o
  */
 export async function openCreation(parent, parentAcl, done) {
   const isOpen = parentAcl.some(({scheme, permissions}) => scheme === 'world' && permissions.includes('r') && permissions.includes('w'));
+  const same = hidesHashes(parentAcl) ? {} : {[aclText(parentAcl)]: 'The same as for the parent'};
   const path = element('input', {name: 'path', autofocus: true, autocomplete: 'off', spellcheck: 'false', oninput: () => data.check()});
   const data = await CodeField.create('', () => path.value);
   const ttl = field('Time to live in ms', element('input', {name: 'ttl', type: 'number', min: '1', value: String(HOUR_MS)}));
   ttl.hidden = true;
-  const kinds = Object.fromEntries(Object.entries(KINDS).map(([kind, {text}]) => [kind, text]));
+  const kinds = Object.fromEntries(Object.entries(KINDS).filter(([kind]) => kind !== 'ttl' || rights().ttlEnabled).map(([kind, {text}]) => [kind, text]));
   const kind = element('select', {name: 'kind', onchange: () => { ttl.hidden = kind.value !== 'ttl'; }}, ...options(kinds));
   const ending = new AbortController();
   openDialog({
@@ -49,7 +51,7 @@ export async function openCreation(parent, parentAcl, done) {
       element('div.field', {}, element('span', {}, 'Data'), data.place),
       field('Kind', kind),
       ttl,
-      field('Access', element('select', {name: 'acl', required: true}, ...options(isOpen ? ACLS : {'': 'Choose: the parent’s ACL does not protect a child', ...ACLS}))),
+      field('Access', element('select', {name: 'acl', required: true}, ...options(isOpen ? ACLS : {'': 'Choose: the parent’s ACL does not protect a child', ...ACLS, ...same}))),
     ],
     action: 'Create',
     hasDraft: () => data.value !== '',
@@ -64,7 +66,8 @@ export async function openCreation(parent, parentAcl, done) {
       const parameters = {parents: true, ...KINDS[kind.value].parameters};
       const created = await attempt.write('POST', znode(childOf(parent, name), kind.value === 'ttl' ? {...parameters, ttl: life.value} : parameters), {
         body: new TextEncoder().encode(data.value),
-        headers: {'Paddock-Acl': acl.value},
+        // Each character of a header is one of its bytes.
+        headers: {'Paddock-Acl': String.fromCharCode(...new TextEncoder().encode(acl.value))},
       });
       notify(`Created ${created.path}`);
       return created.path;

@@ -1,12 +1,21 @@
-import {read, znode} from './api.js';
+import {address, login, read} from './api.js';
 import {bytesOf, size} from './bytes.js';
 import {button, element, fill, titles} from './dom.js';
 import {messageOf} from './failure.js';
-import {ancestry, childOf, linkTo} from './paths.js';
-import {recordOf} from './records.js';
-import {readRecords} from './subtree.js';
+import {ancestry, childOf, encoded, linkTo} from './paths.js';
+import {readRecords, recordOf} from './records.js';
 
-const PAGE = 20;
+const PAGE = 50;
+
+/** @typedef {{contains: string, offset: number, start: string}} Place the parameters of a listing */
+
+/**
+ * Where the user has left each list, so that Back returns there. No other user gets the filters.
+ *
+ * @type {Map<string, Place>}
+ */
+const places = new Map();
+login.addEventListener('change', () => places.clear());
 
 /**
  * @typedef {object} Child as `children=previews` returns it
@@ -21,7 +30,8 @@ const PAGE = 20;
 /**
  * @typedef {object} Page
  * @property {Child[]} children
- * @property {string | null} next
+ * @property {number} offset
+ * @property {number} count
  * @property {import('./records.js').SourceRecord[]} records those that can list a child as a secret
  */
 
@@ -32,10 +42,17 @@ const PAGE = 20;
 export class ChildrenTable {
   #path;
   #signal;
-  /** For each page up to the shown one, the name after which it begins. */
-  #starts = [''];
   #shownReply = '';
   #showsProtected = false;
+  #rows = element('div');
+  #position = element('span.position');
+  #controls;
+  #buttons;
+  /** @type {Place} */
+  #place;
+  /** The positions at which the next and the last page begin. */
+  #next = 0;
+  #last = 0;
 
   /**
    * @param {string} path
@@ -44,28 +61,48 @@ export class ChildrenTable {
   constructor(path, signal) {
     this.#path = path;
     this.#signal = signal;
-    this.place = element('section.children', {'aria-label': 'Children', hidden: true});
+    this.#place = places.get(path) ?? {contains: '', offset: 0, start: ''};
+    /** @type {(name: string, text: string, value: string, change: (value: string) => Partial<Place>) => HTMLElement} */
+    const input = (name, text, value, change) => element('input', {
+      name, value, placeholder: text, 'aria-label': text, autocomplete: 'off', spellcheck: 'false',
+      onchange: (/** @type {any} */ event) => this.#turn(change(event.target.value)),
+    });
+    const offsets = {First: () => 0, Previous: () => Math.max(0, this.#place.offset - PAGE), Next: () => this.#next, Last: () => this.#last};
+    this.#buttons = Object.entries(offsets).map(([text, offset]) => button(text, () => this.#turn({offset: offset()}), {class: 'link'}));
+    this.#controls = element('div.paging', {},
+      element('div.filters', {},
+        input('contains', 'Filter by a part of the name', this.#place.contains, contains => ({contains})),
+        input('start', 'Go to a name', '', start => ({start})),
+        input('position', 'Go to a position', '', text => ({offset: Math.min(2 ** 31 - 1, Math.max(0, Number(text.replace(/\D/g, '')) - 1))}))),
+      element('div.bar', {}, this.#buttons, this.#position));
+    this.place = element('section.children', {'aria-label': 'Children', hidden: true}, this.#controls, this.#rows);
   }
 
   /** Reads the page again, and draws it if it has changed. Shows a failure instead of throwing it. */
   async update() {
-    const starts = this.#starts;
+    const place = this.#place;
     try {
-      const after = starts.at(-1);
-      const address = znode(this.#path, {children: 'previews', encoding: 'none', limit: PAGE, ...(after ? {after} : {})});
       /** @type {Omit<Page, 'records'>} */
-      const {children, next} = await read(address, {signal: /** @type {any} */ (this.#signal)});
-      const reply = JSON.stringify([starts, children, next]);
-      if (reply !== this.#shownReply) {
-        const records = await this.#recordsFor(children);
-        if (starts === this.#starts) {
-          this.#shownReply = reply;
-          this.#draw({children, next, records});
-        }
+      const page = await read(address(`listings${encoded(this.#path)}`, {...place, limit: PAGE}), {signal: this.#signal});
+      const reply = JSON.stringify([place.contains, page]);
+      const records = reply === this.#shownReply ? undefined : await this.#recordsFor(page.children);
+      if (place !== this.#place) {
+        return;
+      }
+      this.#last = Math.max(0, Math.ceil(page.count / PAGE) - 1) * PAGE;
+      if (page.count > 0 && page.offset >= page.count) {
+        await this.#turn({offset: this.#last});
+        return;
+      }
+      Object.assign(place, {offset: page.offset, start: ''});
+      if (records) {
+        this.#shownReply = reply;
+        this.#draw({...page, records});
       }
     } catch (failure) {
       this.#shownReply = '';
-      fill(this.place, element('p.hint', {}, 'Cannot show the children. ', messageOf(failure))).hidden = false;
+      fill(this.#rows, element('p.hint', {}, 'Cannot show the children. ', messageOf(failure)));
+      this.place.hidden = false;
     }
   }
 
@@ -78,7 +115,7 @@ export class ChildrenTable {
 
   /** @param {Page} page */
   #draw(page) {
-    const {children, next, records} = page;
+    const {children, offset, count, records} = page;
     const secrets = new Set(records.flatMap(record => record.secrets));
     const unreadable = records.filter(({isHidden}) => isHidden);
     const rows = children.map(child => {
@@ -90,22 +127,29 @@ export class ChildrenTable {
       this.#showsProtected = true;
       this.#draw(page);
     };
-    fill(this.place,
+    fill(this.#rows,
       element('table', {}, titles('Child', 'Value', 'Size'), element('tbody', {}, rows.map(({child, path, hiddenAs}) =>
         element('tr', {},
           element('td', {}, element('a', {href: linkTo(path), title: child.name}, child.name)),
           element('td', {}, hiddenAs ? element('span.hint', {}, hiddenAs) : valueOf(child)),
           element('td.size', {}, child.stat && size(child.stat.dataLength)))))),
-      element('div.bar', {},
-        this.#starts.length > 1 && button('Previous', () => this.#turn(this.#starts.slice(0, -1)), {class: 'link'}),
-        next !== null && button('Next', () => this.#turn([...this.#starts.filter(start => start !== next), next]), {class: 'link'}),
-        rows.some(({hiddenAs}) => hiddenAs === 'Protected') && button('Show protected values', showProtected, {class: 'link'})));
+      rows.some(({hiddenAs}) => hiddenAs === 'Protected') && button('Show protected values', showProtected, {class: 'link'}));
+    this.#next = offset + children.length;
+    this.#buttons.forEach((each, index) => {
+      each.disabled = index < 2 ? offset === 0 : this.#next >= count;
+    });
+    fill(this.#position, count === 0 ? 'No child matches.' : `${(offset + 1).toLocaleString()}–${this.#next.toLocaleString()} of ${count.toLocaleString()}`);
+    this.#controls.hidden = children.length === count && this.#place.contains === '';
     this.place.hidden = false;
   }
 
-  /** @param {string[]} starts */
-  #turn(starts) {
-    this.#starts = starts;
+  /**
+   * @param {Partial<Place>} change
+   * @returns {Promise<void>}
+   */
+  #turn(change) {
+    this.#place = {contains: this.#place.contains, offset: 0, start: '', ...change};
+    places.set(this.#path, this.#place);
     return this.update();
   }
 }

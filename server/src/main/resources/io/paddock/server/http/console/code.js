@@ -1,6 +1,6 @@
 import {button, element, fill} from './dom.js';
 import {failToLoad} from './failure.js';
-import {parseJson, printJson} from './json.js';
+import {indentedJson} from './json.js';
 import {LANGUAGES, languageOf} from './languages.js';
 
 /** The check begins when the user has paused typing for so long. */
@@ -51,7 +51,7 @@ export class CodeField {
     this.verdict = element('span.syntax', {role: 'status'});
     this.language = element('select', {'aria-label': 'Language', onchange: () => { this.isChosen = true; this.check(); }},
       ...Object.keys(LANGUAGES).map(name => element('option', {}, name)));
-    this.format = button('Format', () => this.editor.setValue(printJson(parseJson(this.value))), {class: 'link', hidden: true});
+    this.format = button('Format', () => this.editor.setValue(indentedJson(this.value) ?? this.value), {class: 'link', hidden: true});
     const frame = element('div.frame');
     this.place = element('div.code', {}, frame, isText && element('div.bar', {}, this.language, this.format, this.verdict));
     this.editor = CodeMirror(frame, {
@@ -98,12 +98,13 @@ export class CodeField {
     }
     const isEmpty = text.trim() === '';
     const found = isEmpty ? undefined : await mistake(text);
-    const place = found && this.editor.posFromIndex(Math.min(found.at, text.trimEnd().length - 1));
+    const place = found?.at !== undefined && this.editor.posFromIndex(Math.min(found.at, text.trimEnd().length - 1));
     this.mark(place);
+    const reason = found && `${place ? `Line ${place.line + 1}: ` : ''}${found.message}`;
     this.format.hidden = name !== 'JSON' || isEmpty || Boolean(found);
     this.verdict.classList.toggle('error', Boolean(found));
-    fill(this.verdict, found ? `Line ${place.line + 1}: ${found.message}` : mode && !isEmpty && `✓ Valid ${name}`);
-    return found && `This is not valid ${name}. Line ${place.line + 1}: ${found.message}`;
+    fill(this.verdict, reason ?? (mode && !isEmpty && `✓ Valid ${name}`));
+    return found && `This is not valid ${name}. ${reason}`;
   }
 
   mark(place) {

@@ -1,6 +1,6 @@
-import {login, write} from './api.js';
+import {login, loginEnd, write} from './api.js';
 import {button, element, fill} from './dom.js';
-import {messageOf} from './failure.js';
+import {Failure, messageOf} from './failure.js';
 
 const SENT = 'The change has been sent, and cannot be cancelled any more.';
 
@@ -15,16 +15,17 @@ const SENT = 'The change has been sent, and cannot be cancelled any more.';
 /**
  * Opens a dialog with a form, which Esc closes.
  *
- * @param title the heading
- * @param content elements and texts
- * @param action the text of the button that submits the form
- * @param submit runs then with the form and an {@link Attempt}, if there is something to do. The dialog closes afterwards, but stays open
+ * @param {object} options
+ * @param {string} options.title the heading
+ * @param {any} options.content elements and texts
+ * @param {string} [options.action] the text of the button that submits the form
+ * @param {(form: any, attempt: Attempt) => Promise<any>} [options.submit] runs then with the form and an {@link Attempt}, if there is something to do. The dialog closes afterwards, but stays open
  *     with the message if this fails, or if it returns false.
- * @param done gets the result of `submit`, unless the user has left the dialog meanwhile
- * @param back the `text` of a button that returns from a review, and the function `go` that does so
- * @param hasDraft returns whether the user has typed a text, which is discarded only after a question
- * @param ending is aborted when the dialog closes
- * @param style "wide" for much text, "danger" for what cannot be undone
+ * @param {(result: any) => any} [options.done] gets the result of `submit`, unless the user has left the dialog meanwhile
+ * @param {{text: string, go: () => void}} [options.back] the `text` of a button that returns from a review, and the function `go` that does so
+ * @param {() => boolean} [options.hasDraft] returns whether the user has typed a text, which is discarded only after a question
+ * @param {AbortController} [options.ending] is aborted when the dialog closes
+ * @param {string} [options.style] "wide" for much text, "danger" for what cannot be undone
  */
 export function openDialog({
   title, content, action = '', submit = undefined, done = undefined, back = undefined, hasDraft = () => false,
@@ -40,7 +41,7 @@ export function openDialog({
   }, {hidden: true});
   const form = element('form', {onsubmit},
     element('h2', {}, title),
-    element('div.content', {}, ...[content].flat()),
+    element('div.content', {}, [content].flat()),
     message,
     progress,
     element('footer', {}, submit && cancel, back && backButton, send));
@@ -104,7 +105,10 @@ export function openDialog({
       write(method, path, options) {
         signal.throwIfAborted();
         showSent(true);
-        return write(method, path, options).finally(() => showSent(false));
+        const writer = loginEnd();
+        return write(method, path, options).finally(() => showSent(false)).then(
+          reply => (writer.aborted ? conceal('has been made') : reply),
+          failure => (writer.aborted ? conceal('has failed, or has got no reply') : Promise.reject(failure)));
       },
     };
   }
@@ -145,6 +149,18 @@ export function openDialog({
   document.body.append(dialog);
   dialog.showModal();
   return {form, send, back: backButton, message};
+}
+
+/** Ends an attempt whose user has logged out. The next user learns the outcome, but no path, reason or password. */
+function conceal(outcome) {
+  const text = `A change of the previous login ${outcome}.`;
+  notify(text);
+  throw Object.assign(new Failure(text), {name: 'AbortError'});
+}
+
+/** Returns a box to tick with its label. */
+export function checkbox(box, ...label) {
+  return element('label.check', {}, box, element('span', {}, ...label));
 }
 
 /** Returns a labelled field of a form. */

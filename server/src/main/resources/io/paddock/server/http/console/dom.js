@@ -27,8 +27,20 @@ export function element(tag, attributes = {}, ...children) {
 
 /** Replaces everything in an element. */
 export function fill(parent, ...children) {
-  parent.replaceChildren(...shown(children));
+  keepingFocus(parent, () => parent.replaceChildren(...shown(children)));
   return parent;
+}
+
+/** Draws a part of the page again. If that replaces the element with the keyboard's focus, its successor gets the focus. */
+export function keepingFocus(parent, draw) {
+  const focused = document.activeElement;
+  const nameOf = each => `${each.className} ${each.getAttribute('href')} ${each.ariaLabel ?? each.textContent}`;
+  const alike = () => [...parent.querySelectorAll(focused.tagName)].filter(each => nameOf(each) === nameOf(focused));
+  const index = parent.contains(focused) ? alike().indexOf(focused) : -1;
+  draw();
+  if (index >= 0 && document.activeElement !== focused) {
+    alike()[index]?.focus({preventScroll: true});
+  }
 }
 
 /** Leaves out what `condition && element(...)` makes of a false condition. */

@@ -1,11 +1,11 @@
-import {readOnce} from './api.js';
+import {login} from './api.js';
 import {backupsSection} from './backups.js';
 import {size} from './bytes.js';
 import {Chart, roundUp} from './chart.js';
 import {element, fill, titles} from './dom.js';
 import {healthSection} from './health.js';
 import {History} from './history.js';
-import {poll} from './polling.js';
+import {followFresh} from './polling.js';
 import {amount, counted, dateTime, duration, moment} from './units.js';
 
 const POLL_MS = 2000;
@@ -13,12 +13,13 @@ const POLL_MS = 2000;
 /** A lag of a few entries is normal, and should not fill the chart. */
 const LAG_MIN = 10;
 const ROLES = {leader: 'Leader', follower: 'Follower', observer: 'Observer', standalone: 'Standalone', 'read-only': 'Read-only'};
+const NONE = {self: undefined, servers: [], elections: []};
 
-const history = new History();
+let history = new History();
 const changes = new EventTarget();
 
 /** The last reply of GET /v1/servers, and whether the server has answered since then. */
-let last = {self: undefined, servers: [], elections: []};
+let last = NONE;
 let isCurrent = false;
 
 /** Follows the servers for as long as the page is open, so that the charts have no gaps after other views. */
@@ -28,7 +29,11 @@ export function followServers() {
     history.add(found?.servers ?? [], Date.now());
     changes.dispatchEvent(new Event('change'));
   };
-  poll(async () => take(await readOnce('servers')), POLL_MS, new AbortController().signal, () => take(undefined));
+  // The next user may have no permission to see the servers.
+  login.addEventListener('change', () => {
+    [history, last] = [new History(), NONE];
+  });
+  followFresh('servers', POLL_MS, take, () => take(undefined));
 }
 
 /** Shows the health, the servers, their charts, the last elections and the backups. */
@@ -54,9 +59,8 @@ export function showEnsemble(place) {
 
   const draw = () => {
     Object.entries(charts).forEach(([name, chart]) => chart.draw(history.lines(name), Date.now()));
-    servers.classList.toggle('outdated', !isCurrent);
     fill(totals, isCurrent && totalsOf(last.servers));
-    fill(servers, last.servers.map(server => card(server, last.self)));
+    fill(servers, last.servers.map(server => card(server, last.self, isCurrent)));
     fill(elections, ...electionRows(last.elections));
   };
   changes.addEventListener('change', draw, {signal});
@@ -76,8 +80,13 @@ function totalsOf(servers) {
   ].join(' · ');
 }
 
-function card(server, self) {
+function card(server, self, isKnown) {
   const {id, address, answers, role, silentSince} = server;
+  if (!isKnown) {
+    return element('article.server', {'data-server': id},
+      element('header', {}, element('h2', {}, element(`i.server-${id % 8}`), `Server ${id}`), element('span.role', {}, 'Unknown')),
+      element('p.hint', {}, address));
+  }
   const state = !answers ? 'Does not answer' : ROLES[role] ?? (role ? 'Has no leader' : 'Starting, or an older release');
   const facts = role && {
     Clients: server.connections.toLocaleString(),

@@ -1,30 +1,28 @@
-import {field, openDialog, report} from './dialog.js';
+import {address, ask, sentence} from './api.js';
+import {checkbox, field, openDialog, report} from './dialog.js';
 import {element, saveFile} from './dom.js';
-import {FILE_FORMATS, fileOf} from './export-file.js';
-import {Failure} from './failure.js';
-import {nameOf} from './paths.js';
-import {readSubtree} from './subtree.js';
+import {encoded, nameOf} from './paths.js';
 import {counted} from './units.js';
 
 /** Saves a subtree, as of one zxid, as a file that the import and the shell's `apply` read. */
 export function openExport(path) {
+  const format = element('select', {name: 'format'}, ['yaml', 'json'].map(value => element('option', {value}, value.toUpperCase())));
+  const open = element('input', {type: 'checkbox', name: 'open'});
+  const portable = element('input', {type: 'checkbox', name: 'portable'});
   openDialog({
     title: `Export ${path}`,
     content: [
-      field('Format', element('select', {name: 'format'}, ...Object.keys(FILE_FORMATS).map(value => element('option', {value}, value.toUpperCase())))),
-      element('label.check', {}, element('input', {type: 'checkbox', name: 'acls', checked: true}), 'With ACLs'),
-      element('p.hint', {}, 'The file shows one moment, without ephemerals. The shell’s apply reads it. Import here takes up to 1,000 znodes and about 1 MB.'),
+      field('Format', format),
+      checkbox(open, 'Give every znode an open ACL'),
+      checkbox(portable, 'Leave out the path, so that the shell applies the file anywhere'),
+      element('p.hint', {}, 'The file shows one moment, without ephemerals. The server checks that it can import the file again.'),
     ],
     action: 'Download',
     async submit(form, {signal}) {
-      const {format, acls} = form.elements;
-      const subtree = await readSubtree(path, signal);
-      if (subtree.znodes.length === 0) {
-        throw new Failure(`${path} does not exist any more.`);
-      }
-      const {text, count, warnings} = fileOf(subtree, {format: format.value, hasAcls: acls.checked});
-      saveFile(`${nameOf(path) || 'root'}.${format.value}`, text);
-      report(`Exported ${counted(count, 'znode')} as of zxid ${subtree.zxid}`, warnings);
+      const parameters = {format: format.value, open: open.checked, portable: portable.checked};
+      const {text, count, warnings} = await ask('GET', address(`exports${encoded(path)}`, parameters), {signal, isSlow: true});
+      saveFile(`${nameOf(path) || 'root'}.${parameters.format}`, text);
+      report(`Exported ${counted(count, 'znode')}`, warnings.map(sentence));
     },
   });
 }

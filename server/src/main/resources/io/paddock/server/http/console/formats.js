@@ -1,23 +1,20 @@
 import {bytesOf, hexDump, size} from './bytes.js';
 import {Failure} from './failure.js';
-import {parseJson, printJson, printYaml} from './json.js';
-import {parseYaml} from './yaml.js';
+import {indentedJson, jsonMistake} from './json.js';
+import {jsonAsYaml, yamlAsJson} from './yaml.js';
 
 /** Longer data is shown up to here in hexadecimal. */
 const DUMP_BYTES_MAX = 64 * 1024;
 
-const isBlock = value => value?.kind === 'object' || value?.kind === 'list';
-
 /** The ways to show data, each with a function that returns the text to show, or fails with a reason. */
 export const FORMATS = {
   Text: textOf,
-  JSON: async znode => printJson(parseJson(textOf(znode)) ?? await structure(textOf(znode))),
+  JSON: async znode => indentedJson(textOf(znode)) ?? indentedJson(await yamlAsJson(textOf(znode))),
   YAML: async znode => {
-    const json = parseJson(textOf(znode));
-    if (json) {
-      return printYaml(json);
+    if (!jsonMistake(textOf(znode))) {
+      return jsonAsYaml(textOf(znode));
     }
-    await structure(textOf(znode));
+    await yamlAsJson(textOf(znode));
     return textOf(znode);
   },
   Hex: znode => {
@@ -34,19 +31,10 @@ function textOf(znode) {
   return znode.data ?? '';
 }
 
-/** A text without any structure would also be valid YAML. */
-async function structure(text) {
-  const value = await parseYaml(text);
-  if (!isBlock(value)) {
-    throw new Failure('This data is neither JSON nor YAML.');
-  }
-  return value;
-}
-
 /** Returns the name of the format that suits the data best. */
 export function bestFormat(znode) {
   if (znode.encoding !== 'text') {
     return 'Hex';
   }
-  return isBlock(parseJson(textOf(znode))) ? 'JSON' : 'Text';
+  return /^\s*[{[]/.test(textOf(znode)) && !jsonMistake(textOf(znode)) ? 'JSON' : 'Text';
 }

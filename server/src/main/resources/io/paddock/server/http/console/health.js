@@ -1,15 +1,13 @@
-import {readOnce} from './api.js';
 import {element, fill} from './dom.js';
-import {messageOf} from './failure.js';
-import {poll} from './polling.js';
+import {followFresh} from './polling.js';
 import {counted, moment} from './units.js';
 
-const POLL_MS = 2000;
+const POLL_MS = 1000;
 const MARKS = {healthy: '✓', warning: '!', critical: '!', unknown: '?'};
 const SEVERITIES = {critical: 'Critical', warning: 'Warning', notice: 'Advice'};
 
 const changes = new EventTarget();
-let current = {status: 'unknown', summary: 'Checking the ensemble…', problems: []};
+let current = {status: 'unknown', summary: '', problems: []};
 
 /** Follows the health for as long as the page is open, and shows it in `link` in every view. */
 export function followHealth(link) {
@@ -22,8 +20,8 @@ export function followHealth(link) {
       changes.dispatchEvent(new Event('change'));
     }
   };
-  poll(async () => show(await readOnce('health')), POLL_MS, new AbortController().signal, failure =>
-    show({status: 'unknown', summary: `The health of the ensemble is unknown. ${messageOf(failure)}`, problems: []}));
+  followFresh('health', POLL_MS, show, reason =>
+    show({status: 'unknown', summary: reason ? `The health of the ensemble is unknown. ${reason}` : 'Checking the ensemble…', problems: []}));
 }
 
 function label({status, serving = false, problems}) {

@@ -1,11 +1,11 @@
-import {read, rights, write} from './api.js';
+import {read, readOnce, rights, write} from './api.js';
 import {namesOf} from './clients.js';
-import {field, notify, openDialog} from './dialog.js';
+import {field, openDialog, report} from './dialog.js';
 import {button, element, fill, titles} from './dom.js';
 import {messageOf} from './failure.js';
 import {operatorsOnly} from './login.js';
 import {poll} from './polling.js';
-import {moment} from './units.js';
+import {counted, moment} from './units.js';
 
 const POLL_MS = 3000;
 const EXPIRIES = {'In 15 minutes': 900, 'In an hour': 3600, 'In a day': 86_400, 'Never': 0};
@@ -36,34 +36,38 @@ export function openLimit(client = {}) {
     async submit(form, attempt) {
       const json = {client: name.value.trim(), rate: rate.disabled ? 0 : Number(rate.value), seconds: Number(expiry.value) || undefined};
       await attempt.write('PUT', 'limits', {json});
-      announce(`${json.rate === 0 ? 'Blocked' : 'Slowed'} ${json.client}`);
+      const connections = json.rate === 0 ? 0 : await connectionsOf(json.client);
+      if (connections > 0) {
+        announce(`Slowed ${json.client}, which has ${counted(connections, 'connection')}`);
+      } else if (json.rate === 0) {
+        announce(`Saved the block of ${json.client}. It does not apply to the super user and listed operators`);
+      } else {
+        announce(`Saved the limit of ${json.client}`, ['It is not known to slow any connection now. Check the name. The super user and listed operators are exempt.']);
+      }
     },
   });
 }
 
-function announce(text) {
-  notify(text);
+/** The limit is saved, so a failure to count must not look like a failure to limit. */
+function connectionsOf(client) {
+  return readOnce('limits').then(({limits}) => limits.find(limit => limit.client === client)?.connections ?? 0, () => 0);
+}
+
+function announce(text, warnings = []) {
+  report(text, warnings);
   changes.dispatchEvent(new Event('change'));
 }
 
 /** Returns the list of limits, which stays current until `signal` is aborted. */
 export function limitsSection(signal) {
   const place = element('section.cause.limits', {'aria-label': 'Limits'});
-  let shown;
   const show = (...content) => fill(place,
     element('div.bar', {}, element('h2', {}, 'Limits'), rights().trusted && button('Limit a client', () => openLimit())), ...content);
   const load = async () => {
     const found = rights().trusted ? await read('limits', {signal}) : null;
-    // Drawing the same again would take the focus from a button.
-    if (shown !== JSON.stringify(found)) {
-      shown = JSON.stringify(found);
-      show(found ? list(found) : operatorsOnly('slow or block clients'));
-    }
+    show(found ? list(found) : operatorsOnly('slow or block clients'));
   };
-  const showFailure = failure => {
-    shown = undefined;
-    show(element('p.error', {role: 'alert'}, messageOf(failure)));
-  };
+  const showFailure = failure => show(element('p.error', {role: 'alert'}, messageOf(failure)));
   poll(load, POLL_MS, signal, showFailure);
   changes.addEventListener('change', () => load().catch(showFailure), {signal});
   return place;

@@ -48,7 +48,7 @@ export function showLoad(place) {
     fill(remark, found.silentServers.length > 0 && element('p.warning', {},
       `The load of server ${found.silentServers.join(', ')} is missing, because it does not answer or runs an older release.`));
     fill(tables,
-      table('Subtrees', found.subtrees, found.total, order, ({path}) => [element('a', {href: linkTo(path)}, breakable(path))]),
+      table('Subtrees', found.subtrees, found.total, order, subtree => subtreeName(subtree, found.clients, order)),
       table('Clients', found.clients, found.total, order, clientName));
   }
 
@@ -60,6 +60,17 @@ export function showLoad(place) {
   poll(load, POLL_MS, signal, showFailure);
   draw();
   return {go() {}, end: () => ending.abort()};
+}
+
+/** Names the client that causes the most of a subtree's load. */
+function subtreeName({path, load, clients: shares}, clients, order) {
+  const [heaviest] = shares.toSorted((one, other) => other.load[order] - one.load[order]);
+  const client = clients.find(({session}) => session === heaviest?.session) ?? {};
+  return [
+    element('a', {href: linkTo(path)}, breakable(path)),
+    heaviest?.load[order] > 0 && element('small', {}, `${Math.min(100, Math.round(100 * heaviest.load[order] / load[order]))} % from `,
+      element('a', {href: `#/sessions/${heaviest.session}`}, usersOf(client) || heaviest.session), endpoint(client)),
+  ];
 }
 
 function clientName(client) {

@@ -1,12 +1,55 @@
-import {read} from './api.js';
+import {address, read} from './api.js';
 import {endpoint, usersOf} from './clients.js';
 import {element, fill, titles} from './dom.js';
 import {messageOf} from './failure.js';
 import {childOf, encoded, linkTo} from './paths.js';
+import {poll} from './polling.js';
 import {counted, moment} from './units.js';
 
 /** The server reads no longer queue. */
 const CHILDREN_MAX = 10_000;
+const LOCKS_MAX = 100;
+const POLL_MS = 3000;
+
+/** Shows the holders and waiters of all locks in a subtree. */
+export function showLocks(place) {
+  let ending = new AbortController();
+  const root = element('input', {name: 'root', value: '/', 'aria-label': 'Subtree', autocomplete: 'off', spellcheck: 'false', onchange: follow});
+  const list = element('div.locks');
+  place.append(element('div.page', {},
+    element('div', {}, element('h1', {}, 'Locks'), element('p.hint', {}, 'Locks, semaphores and elections that a session holds or waits for, in this subtree:')),
+    element('div.filters', {}, root),
+    list));
+
+  function follow() {
+    ending.abort();
+    ending = new AbortController();
+    const {signal} = ending;
+    const path = `/${root.value.replace(/^\/+|\/+$/g, '')}`;
+    fill(list, element('p.hint', {}, 'Searching…'));
+    poll(async () => fill(list, await allLocks(path, signal)), POLL_MS, signal, failure =>
+      fill(list, element('p.error', {role: 'alert'}, messageOf(failure))));
+  }
+
+  follow();
+  return {go() {}, end: () => ending.abort()};
+}
+
+async function allLocks(root, signal) {
+  const {paths, complete} = await read(address(`queues${encoded(root)}`, {limit: LOCKS_MAX}), {signal});
+  const found = await Promise.all(paths.map(path => read(`locks${encoded(path)}`, {signal}).catch(failure => ({path, failure}))));
+  signal.throwIfAborted();
+  // The parts of a semaphore lead to the same lock.
+  const locks = [...new Map(found.map(lock => [lock.path, lock])).values()]
+    .filter(({failure, contenderCount}) => (failure ? failure.status !== 404 : contenderCount > 0));
+  return [
+    !complete && element('p.warning', {}, 'There may be more locks. Enter a smaller subtree to see them.'),
+    locks.length === 0 && element('p.hint', {}, 'No lock is held here, as far as you may read.'),
+    ...locks.map(lock => element('section.cause.lock', {},
+      element('h2', {}, element('a', {href: linkTo(lock.path)}, lock.path)),
+      lock.failure ? element('p.hint', {}, messageOf(lock.failure)) : queue(lock))),
+  ];
+}
 
 /** Shows the holders and waiters in `place` if a znode is a lock, and otherwise nothing. */
 export async function showLock(place, {path, stat}, signal) {

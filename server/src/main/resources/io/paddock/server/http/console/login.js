@@ -1,7 +1,9 @@
-import {check, logIn, login, rights, user} from './api.js';
+import {changeRights, check, logIn, login, readOnce, rights, user} from './api.js';
 import {field, notify, openDialog} from './dialog.js';
 import {element} from './dom.js';
+import {poll} from './polling.js';
 
+const POLL_MS = 3000;
 const SECRET_USER = 'operator-secret';
 const LOGIN_PAGE = 'operator-secret.html';
 
@@ -35,6 +37,28 @@ export function connectLogin(button, label) {
   button.addEventListener('click', () => (user() ? logIn() : openLogin()));
   login.addEventListener('change', show);
   show();
+  // Without an answer, the login stays as it is, and the header shows that the health is unknown.
+  poll(confirmLogin, POLL_MS, new AbortController().signal, failure => failure.status === 401 && endLogin());
+}
+
+/** A restart of the server, a new password or other rules can end a login, or change its rights. */
+async function confirmLogin() {
+  if (!user()) {
+    return;
+  }
+  const now = await readOnce('login');
+  delete now.password;
+  if (user() === SECRET_USER && rights().super && !now.super) {
+    endLogin();
+  } else if (JSON.stringify(now) !== JSON.stringify(rights()) && !document.querySelector('dialog')) {
+    // The view begins anew with them, so a dialog ends first.
+    changeRights(now);
+  }
+}
+
+function endLogin() {
+  logIn();
+  notify('The server no longer accepts your login. Log in again.');
 }
 
 /** Logs in if the page in the server's data directory has put a password into the address, and removes it from there. */

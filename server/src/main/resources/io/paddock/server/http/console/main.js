@@ -1,14 +1,16 @@
-import {logInByCertificate, login} from './api.js';
+import {logInByCertificate, login, user} from './api.js';
 import {notify} from './dialog.js';
 import {messageOf} from './failure.js';
 import {followHealth} from './health.js';
 import {showLoad} from './load.js';
+import {showLocks} from './locks.js';
 import {connectLogin, followLoginLink} from './login.js';
 import {element, fill} from './dom.js';
 import {followServers, showEnsemble} from './ensemble.js';
 import {showSessions} from './sessions.js';
 import {decoded} from './paths.js';
 import {connectShortcuts} from './shortcuts.js';
+import {showTenants} from './tenants.js';
 import {showZnodes} from './znodes.js';
 
 /** The views by the first part of their address. A view gets the rest of the address, and returns a function that ends it. */
@@ -17,6 +19,8 @@ const VIEWS = {
   znodes: {title: 'Znodes', show: showZnodes},
   sessions: {title: 'Sessions', show: showSessions},
   load: {title: 'Load', show: showLoad},
+  locks: {title: 'Locks', show: showLocks},
+  tenants: {title: 'Tenants', show: showTenants},
 };
 
 const tabs = document.getElementById('views');
@@ -58,6 +62,10 @@ login.addEventListener('change', () => {
   document.getElementById('notice')?.remove();
   current?.end();
   current = undefined;
+  if (!user()) {
+    // The address names a znode, a session or a tenant of that user.
+    history.replaceState(null, '', location.hash.split('/', 2).join('/') || '#/');
+  }
   route();
 });
 route();

@@ -1,8 +1,7 @@
 import {element, fill} from './dom.js';
 import {messageOf} from './failure.js';
 import {ancestry} from './paths.js';
-import {claiming, recordOf} from './records.js';
-import {readRecords} from './subtree.js';
+import {claiming, readRecords, recordOf} from './records.js';
 
 /**
  * Returns the `place` of a warning for a dialog that changes a znode. It appears if a source provisions the znode.

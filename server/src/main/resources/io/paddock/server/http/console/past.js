@@ -1,15 +1,12 @@
 import {read, rights, user} from './api.js';
-import {field, openDialog} from './dialog.js';
 import {button, element, fill} from './dom.js';
-import {Failure, messageOf} from './failure.js';
-import {applyPlan, describePlan, tried} from './import.js';
+import {messageOf} from './failure.js';
+import {rowsOf} from './log-rows.js';
 import {openLogin, operatorsOnly} from './login.js';
-import {comparePaths, encoded, linkTo, parentOf} from './paths.js';
-import {guardedRestore, planOf} from './plan.js';
-import {readSubtree} from './subtree.js';
+import {encoded, linkTo} from './paths.js';
+import {before, CHANGES_MAX, openRestore, openUndo} from './restore.js';
 import {counted, moment} from './units.js';
 
-const CHANGES_MAX = 1000;
 const PERIODS = {'15m': '15 minutes', '1h': '1 hour', '24h': '24 hours'};
 const FIRST_PERIOD = '1h';
 /** A znode that the user only passes with the keyboard causes no replay. */
@@ -72,7 +69,7 @@ async function readPast(address, place, signal = undefined) {
 /**
  * Returns a section with the changes of a subtree and their authors.
  *
- * @param restored runs after the user has restored the subtree
+ * @param restored runs with the root of a subtree that the user has restored
  */
 export function pastSection(path, restored, signal) {
   const title = element('h2', {}, 'Who changed this subtree');
@@ -86,11 +83,13 @@ export function pastSection(path, restored, signal) {
   const periods = Object.entries(PERIODS).map(([since, text]) => button(text, () => search(since), {'data-since': since}));
   const filters = filterFields(() => search(wanted?.since ?? FIRST_PERIOD));
   let wanted;
+  let listed = [];
   let isLoading = false;
 
   function search(since, stop = signal) {
     wanted = {since, ...Object.fromEntries(filters.map(({name, value}) => [name, value.trim()]))};
     periods.forEach(each => Object.assign(each, {ariaPressed: String(each.dataset.since === since)}));
+    listed = [];
     fill(list);
     return load('', stop);
   }
@@ -113,7 +112,10 @@ export function pastSection(path, restored, signal) {
     } else {
       const isCut = log.changes.length === CHANGES_MAX;
       const isFiltered = filters.some(({name}) => query[name] !== '');
-      list.append(...transactions(log.changes).map((changes, index) => row(changes, isCut && index === 0, at => openRestore(path, at, restored))).reverse());
+      listed = [...log.changes, ...listed];
+      // A restored backup has replaced the whole tree, of which the user is looking at a part.
+      const restore = each => () => openUndo(each.top.operation === 'restore' ? {...each, root: path} : each, restored);
+      fill(list, rowsOf(listed).map(each => row(each, isCut && each.changes[0] === listed[0], restore(each))));
       fill(note, log.changes.length === 0 && `No ${until ? 'older ' : ''}changes in this period${isFiltered ? ' match the filters' : ''}. `,
         log.note && `Note: ${log.note}. `,
         isCut && ['There may be more. Narrow the filters, or ', button('look for older changes', () => load(before(log.changes[0].zxid)), {class: 'link'}), '.']);
@@ -140,137 +142,19 @@ function filterFields(onchange) {
   ];
 }
 
-const before = zxid => `0x${(BigInt(zxid) - 1n).toString(16)}`;
-
-/** The page shows local times, but the server takes a time without an offset for UTC. */
-function withZone(text) {
-  const [, day, time] = /^(?:(\d{4}-\d\d-\d\d)[T ])?(\d\d:[\d:.]+)$/.exec(text) ?? [];
-  const now = new Date();
-  const today = new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().split('T')[0];
-  const local = new Date(`${day ?? today}T${time}`);
-  if (!day && local > now) {
-    local.setDate(local.getDate() - 1);
-  }
-  return time && !Number.isNaN(local.getTime()) ? local.toISOString() : text;
-}
-
-function transactions(changes) {
-  const byZxid = new Map(changes.map(({zxid}) => [zxid, []]));
-  changes.forEach(change => byZxid.get(change.zxid).push(change));
-  return [...byZxid.values()];
-}
-
-/** A transaction is shown by its topmost znode. */
-function row(changes, isCut, restore) {
-  const {operation, path, time, zxid, session, user: author, address} = changes.reduce((top, next) => (comparePaths(next.path, top.path) < 0 ? next : top));
+/**
+ * Shows a row by its topmost znode.
+ *
+ * @param isCut whether older changes of the row may be missing
+ */
+function row({top, changes}, isCut, restore) {
+  const {operation, path, session, user: author, address} = top;
+  const [{time, zxid}] = changes;
   const [style, title] = OPERATIONS[operation];
   return element('div.plain', {},
     element(`span.kind.${style}`, {}, title),
     element('span.name', {}, element('a', {href: linkTo(path)}, path), changes.length > 1 && ` and ${isCut ? 'at least ' : ''}${counted(changes.length - 1, 'more change')}`),
     element('span.hint', {}, moment(time), author && ` by ${author}`, address && ` from ${address}`),
     session !== '0x0' && element('a.hint', {href: `#/sessions/${session}`, title: 'Session'}, session),
-    button('Restore to before…', () => restore(before(zxid)), {class: 'link', title: `The state before the transaction ${zxid}`}));
-}
-
-/** Brings back a subtree as it was. Shows the plan first. */
-function openRestore(path, at, done) {
-  const input = element('input', {name: 'at', value: at, required: true, autocomplete: 'off', spellcheck: 'false'});
-  const prunes = element('input', {type: 'checkbox', name: 'prunes'});
-  const acls = element('input', {type: 'checkbox', name: 'acls'});
-  const progress = element('p.hint', {role: 'status'});
-  const choice = element('div.content', {},
-    field('As of', input, 'An age such as 15m, a local time such as 14:30 or 2026-03-01T14:30, or a zxid.'),
-    element('label.check', {}, prunes, 'Delete the znodes that were created since'),
-    element('label.check', {}, acls, 'Restore the earlier ACLs too, with their passwords'),
-    progress);
-  const review = element('div.review');
-  let plan;
-
-  const {send, back, message} = openDialog({
-    title: `Restore ${path}`,
-    content: [choice, review],
-    submit: async (form, attempt) => (plan ? applyPlan(await renumbered(plan, attempt.signal), attempt) : prepare(attempt.signal)),
-    done,
-    back: {text: 'Back', go: () => show(undefined)},
-    style: 'wide',
-  });
-  show(undefined);
-
-  function show(next) {
-    plan = next;
-    choice.hidden = Boolean(plan);
-    back.hidden = review.hidden = !plan;
-    send.textContent = plan ? `Apply ${counted(plan.changes.length, 'change')}` : 'Show the plan';
-    fill(message);
-    fill(review, plan && element('p', {}, 'As of ', element('strong', {}, plan.asOf)), plan && describePlan(plan, message));
-  }
-
-  function readAt(moment, signal) {
-    const address = `past${encoded(path)}?${new URLSearchParams({at: moment, forRestore: 'true'})}`;
-    return readPast(address, progress, signal).finally(() => fill(progress));
-  }
-
-  /** A lock's container may have come and gone while the user read the plan. */
-  async function renumbered(shown, signal) {
-    if (!shown.raisesSequences || !shown.changes.some(({action}) => action === 'create')) {
-      return shown;
-    }
-    const numbers = numbersOf((await readAt(shown.zxid, signal)).znodes);
-    const raised = change => (change.action === 'create' && numbers.get(change.path) > (shown.numbers.get(change.path) ?? 0)
-      ? {...change, after: {...change.after, nextSequence: numbers.get(change.path)}}
-      : change);
-    return {...shown, changes: shown.changes.map(raised)};
-  }
-
-  async function prepare(signal) {
-    const past = await readAt(withZone(input.value.trim()), signal);
-    const next = await restoration(past, prunes.checked, acls.checked, signal);
-    if (next.changes.length === 0) {
-      throw new Failure([`Nothing to do: ${path} has all that it had at zxid ${past.zxid}.`, ...next.warnings].join(' '));
-    }
-    show(next);
-    return false;
-  }
-}
-
-function numbersOf(znodes) {
-  return new Map(znodes.map(({path, nextSequence}) => [path, nextSequence]));
-}
-
-function aclOf(path, signal) {
-  return read(`acls${encoded(path)}`, {signal}).then(({acl}) => acl, failure => (failure.name === 'NoAuth' ? [] : Promise.reject(failure)));
-}
-
-function inWords(time, zxid) {
-  const minutes = Math.max(0, Math.round((Date.now() - time) / 60_000));
-  const age = minutes < 120 ? counted(minutes, 'minute') : counted(Math.round(minutes / 60), 'hour');
-  return `${new Date(time).toLocaleString(undefined, {dateStyle: 'full', timeStyle: 'long'})}, ${age} ago, zxid ${zxid}`;
-}
-
-async function restoration({path, zxid, time, znodes}, prunes, restoresAcls, signal) {
-  const asOf = inWords(time, zxid);
-  if (zxid === '0x0') {
-    throw new Failure(`The ensemble had no transaction yet on ${asOf}.`);
-  }
-  const wanted = znodes.filter(({kind}) => kind !== 'ephemeral').map(znode => ({...znode, isRestored: true}))
-    .sort((one, other) => comparePaths(one.path, other.path));
-  if (wanted.length === 0) {
-    throw new Failure(`${path} was ephemeral: it belonged to a session.`);
-  }
-  const subtree = await readSubtree(path, signal);
-  if (subtree.missingParents.length > 0) {
-    throw new Failure(`${subtree.missingParents[0]} does not exist. Restore that instead, or create it first.`);
-  }
-  const above = path === '/' ? [] : await aclOf(parentOf(path), signal);
-  const present = [{acl: above}, ...subtree.znodes];
-  const plan = await tried(path, guardedRestore(planOf(wanted, subtree, prunes), wanted, present, restoresAcls), subtree, signal)
-    .catch(failure => Promise.reject(new Failure(`${messageOf(failure)} The shell handles more: restore ${path} --at ${zxid}`)));
-  const warnings = [...plan.warnings];
-  if (znodes.length > wanted.length) {
-    warnings.push(`The plan leaves out ${counted(znodes.length - wanted.length, 'ephemeral znode')}.`);
-  }
-  if (!subtree.raisesSequences && plan.changes.some(({after}) => after?.nextSequence !== undefined)) {
-    warnings.push(`Stop the writers of ${path} first: until the restore has ended, they could get a sequence number that was used before.`);
-  }
-  return {...plan, isRestore: true, asOf, warnings, zxid, numbers: numbersOf(znodes), raisesSequences: subtree.raisesSequences};
+    button('Restore to before…', restore, {class: 'link', title: `The state before the transaction ${zxid}`}));
 }

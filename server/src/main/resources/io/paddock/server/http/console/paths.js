@@ -1,6 +1,3 @@
-/** The subtree that belongs to the servers. */
-export const SYSTEM = '/zookeeper';
-
 /** Returns the path of a child. */
 export function childOf(parent, name) {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
@@ -46,17 +43,12 @@ export function compareNames(one, other) {
   return one < other ? -1 : Number(one > other);
 }
 
-/** Orders paths as the shell does: each znode is followed by its descendants. */
-export function comparePaths(one, other) {
-  return compareNames(one.replaceAll('/', '\0'), other.replaceAll('/', '\0'));
-}
-
 /** Returns whether a path is `root` or below it. */
 export function isWithin(root, path) {
   return path === root || path.startsWith(childOf(root, ''));
 }
 
-/** Returns whether a znode can have this name. */
-export function isName(name) {
-  return !/^\.{0,2}$|[/\0-\x1f\x7f-\x9f\ud800-\uf8ff\ufff0-\uffff]/.test(name);
+/** Returns the deepest path that contains all of these. */
+export function commonRoot(paths) {
+  return ancestry(paths[0]).findLast(root => paths.every(path => isWithin(root, path))) ?? '/';
 }

@@ -1,9 +1,10 @@
 /** The znodes in which the shell's `apply` records which source owns a subtree, and which znodes hold secrets. */
 
-import {parseJson} from './json.js';
+import {read, znode} from './api.js';
+import {jsonMistake} from './json.js';
 import {childOf, isWithin, nameOf, parentOf} from './paths.js';
 
-export const RECORD = '.provisioned';
+const RECORD = '.provisioned';
 
 /**
  * @typedef {object} SourceRecord
@@ -17,9 +18,9 @@ export const RECORD = '.provisioned';
 const stringsIn = list => (Array.isArray(list) ? list.filter(item => typeof item === 'string') : []);
 
 /** @returns {SourceRecord[]} the records among these znodes. Later shells may add fields, and other values of `owns`. */
-export function recordsIn(znodes) {
+function recordsIn(znodes) {
   return znodes.filter(({path}) => nameOf(path) === RECORD).map(({path, data, error}) => {
-    const {source, secrets, owns, root: named} = parseJson(data ?? '')?.kind === 'object' ? JSON.parse(data) : {};
+    const {source, secrets, owns, root: named} = (jsonMistake(data ?? '') ? null : JSON.parse(data)) ?? {};
     const root = parentOf(path);
     // A record that was copied, or written below a chroot, names another root than its parent.
     const bases = [...new Set(stringsIn([root, named]))];
@@ -39,7 +40,7 @@ export function recordOf(path, records) {
 }
 
 /** Returns whether the source of a record may prune a path below its root. */
-export function mayPrune({root, owned}, path) {
+function mayPrune({root, owned}, path) {
   return owned === undefined || owned.some(name => isWithin(childOf(root, name), path));
 }
 
@@ -48,12 +49,14 @@ export function claiming(root, records) {
   return records.filter(record => record.root !== '/' || root === '/' || mayPrune(record, root));
 }
 
-/** Returns whether a znode has the data of a record that `--record` keeps outside its subtree. */
-export function isOutsideRecord({data = ''}) {
-  return String(data).startsWith('{"source":') && data.includes(',"root":"/');
-}
-
-/** Returns whether a path is a record or below one. */
-export function isInRecord(path) {
-  return path.split('/').includes(RECORD);
+/**
+ * Reads the records of these znodes, as far as they have one.
+ *
+ * @param {string[]} roots
+ * @param {AbortSignal} [signal]
+ */
+export async function readRecords(roots, signal) {
+  const found = await Promise.all(roots.map(root => childOf(root, RECORD)).map(path => read(znode(path), {signal}).catch(failure =>
+    (['NoNode', 'NoAuth'].includes(failure.name) ? {path, error: failure.name} : Promise.reject(failure)))));
+  return recordsIn(found.filter(({error}) => error !== 'NoNode'));
 }

@@ -11,7 +11,7 @@ const KEYS = {
   Delete: 'Delete',
   'Ctrl Enter': 'Submit a dialog',
   Esc: 'Close a dialog or the search',
-  '1 2 3 4': 'Overview, znodes, sessions, load',
+  '1 … 6': 'The views, in their order',
   '?': 'This list',
 };
 

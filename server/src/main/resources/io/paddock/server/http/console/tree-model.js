@@ -136,23 +136,30 @@ export class TreeModel extends EventTarget {
     }
   }
 
-  /** Loads the children of a znode again after they have changed. Many children stay as they are, so that they do not jump. */
-  async update(path) {
-    const node = this.rows.find(row => row.path === path);
-    if (!node?.isOpen || node.children.length > PAGE + 1 || node.children.some(child => child.loading)) {
-      return;
+  /** Loads these rows again, with the siblings that follow them. So its cost does not grow with the number of children. */
+  async refresh(rows, signal) {
+    const firstRows = new Map(rows.filter(row => row.isOpen).map(row => [row, undefined]));
+    rows.filter(row => row.kind === 'znode' && row.parent).toReversed().forEach(row => firstRows.set(row.parent, row));
+    const state = () => [...firstRows.keys()].flatMap(parent => [parent, ...parent.children]).map(({name, after, stat}) => `${name ?? after}/${stat?.numChildren}/${stat?.czxid}`).join();
+    const before = state();
+    await Promise.all([...firstRows].map(([parent, first]) => this.refreshFrom(parent, first, signal)));
+    // Drawing the same again could replace a row in the middle of a click.
+    if (state() !== before) {
+      this.changed();
     }
-    const before = new Map(node.children.map(child => [child.name, child]));
-    const again = newGap(node, '');
-    const page = await read(znode(path, {children: 'stats', encoding: 'none', limit: PAGE}));
-    node.stat = page.stat;
-    node.children = [again];
-    replaceGap(again, '', page);
-    node.children = node.children.map(child => {
-      const known = before.get(child.name);
-      return known && child.kind !== 'gap' ? Object.assign(known, {stat: child.stat}) : child;
-    });
-    this.changed();
+  }
+
+  async refreshFrom(parent, first, signal) {
+    const after = !first || first === parent.children[0] ? '' : justBefore(first.name);
+    const page = await read(znode(parent.path, {children: 'stats', encoding: 'none', limit: PAGE, after}), {signal})
+      .catch(failure => ([403, 404].includes(failure.status) ? {isGone: failure.status === 404} : Promise.reject(failure)));
+    const begin = after === '' ? 0 : parent.children.indexOf(first);
+    if (page.isGone) {
+      this.remove(parent.path);
+    } else if (page.stat && begin >= 0 && parent.isOpen && !parent.children.some(child => child.loading)) {
+      parent.stat = page.stat;
+      replaceRows(parent, begin, page);
+    }
   }
 }
 
@@ -176,6 +183,22 @@ function replaceGap(gap, after, page) {
     ...(after === gap.after ? [] : [newGap(parent, gap.after)]),
     ...loaded,
     ...(page.next !== null && isInGap(page.next) ? [newGap(parent, page.next)] : []));
+}
+
+/** Puts a page of children in the place of the rows that it covers, from an index on. Known children stay open. */
+function replaceRows(parent, begin, {children, next}) {
+  const rest = parent.children.slice(begin);
+  const end = next === null ? -1 : rest.findIndex(child => child.kind !== 'gap' && compareNames(child.name, next) > 0);
+  const known = new Map(rest.map(child => [child.name, child]));
+  const gap = rest.find(child => child.after === next) ?? newGap(parent, next);
+  parent.children = [
+    ...parent.children.slice(0, begin),
+    ...children.map(child => (known.has(child.name)
+      ? Object.assign(known.get(child.name), {stat: child.stat})
+      : newNode(childOf(parent.path, child.name), parent, parent.depth + 1, child))),
+    ...(next !== null && (end <= 0 || rest[end - 1].kind === 'gap' || !known.has(next)) ? [gap] : []),
+    ...(end < 0 ? [] : rest.slice(end)),
+  ];
 }
 
 /** Returns a text that is less than a name, but greater than nearly all names before it. */

@@ -15,6 +15,7 @@ export class TreeView {
     this.model = model;
     this.select = select;
     this.selected = '/';
+    this.drawn = [];
     this.space = element('div.rows', {role: 'presentation'});
     this.list = element('div.tree', {
       role: 'tree',
@@ -47,7 +48,8 @@ export class TreeView {
     }));
     const marked = this.space.querySelector('[aria-selected=true]');
     this.list.setAttribute('aria-activedescendant', marked?.id ?? '');
-    this.loadMore(rows.slice(begin, end));
+    this.drawn = rows.slice(begin, end);
+    this.loadMore(this.drawn);
   }
 
   /** Loads the next children when the end of those that were loaded comes into view. Gaps between others wait for a click. */

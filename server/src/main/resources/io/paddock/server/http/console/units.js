@@ -14,14 +14,15 @@ export function duration(ms) {
     .join(' ');
 }
 
-/** Returns a moment with its date. */
+/** Returns a local time with its date, in a form that a restore accepts in every locale. */
 export function dateTime(ms) {
-  return new Date(ms).toLocaleString(undefined, {dateStyle: 'medium', timeStyle: 'medium'});
+  return new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().replace('T', ' ').slice(0, -5);
 }
 
 /** Returns a moment, without the date if that is today. */
 export function moment(ms) {
-  return new Date(ms).toDateString() === new Date().toDateString() ? new Date(ms).toLocaleTimeString() : dateTime(ms);
+  const [day, time] = dateTime(ms).split(' ');
+  return dateTime(Date.now()).startsWith(day) ? time : `${day} ${time}`;
 }
 
 /** Returns a count or a rate, with a fraction only if it is small. */

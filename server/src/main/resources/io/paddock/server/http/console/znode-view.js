@@ -5,7 +5,7 @@ import {blankText, bytesOf, size} from './bytes.js';
 import {DELETED_MAX, openCopy, openCreation, openDeletion} from './changes.js';
 import {ChildrenTable} from './children.js';
 import {coloured} from './code.js';
-import {button, element, fill, saveFile} from './dom.js';
+import {button, element, fill, keepingFocus, saveFile} from './dom.js';
 import {openEditor} from './editor.js';
 import {openExport} from './export.js';
 import {messageOf} from './failure.js';
@@ -23,6 +23,8 @@ import {dateTime} from './units.js';
 
 const POLL_MS = 3000;
 const WATCHERS_MAX = 5;
+/** A lock that keeps its queue below its children has only a few of them. */
+const LOCK_PARTS_MAX = 4;
 
 /** Shows one znode: its data, stat and ACL, and the buttons that change it. */
 export class ZnodeView {
@@ -30,14 +32,12 @@ export class ZnodeView {
    * @param loaded runs with the path of the shown znode once it was loaded
    * @param created runs with the path of a new znode
    * @param deleted runs with the path of a deleted one
-   * @param updated runs with the path of a znode whose children have changed
    * @param signal ends this view
    */
-  constructor({loaded, created, deleted, updated}, signal) {
+  constructor({loaded, created, deleted}, signal) {
     this.loaded = loaded;
     this.created = created;
     this.deleted = deleted;
-    this.updated = updated;
     this.place = element('section.znode', {'aria-label': 'Znode'});
     this.loading = new AbortController();
     this.ending = signal;
@@ -58,7 +58,7 @@ export class ZnodeView {
       this.watches = element('dd', {}, '…');
     }
     this.path = path;
-    this.past = pastSection(path, () => this.imported(path), signal);
+    this.past = pastSection(path, root => this.imported(root), signal);
     this.children = new ChildrenTable(path, signal);
     this.shown = undefined;
     poll(() => (this.shown ? this.follow(signal) : this.load(signal)), POLL_MS, signal, failure => {
@@ -75,7 +75,7 @@ export class ZnodeView {
     const isShown = failure.status === 404 && this.past.isConnected && !this.facts?.isConnected;
     if (!signal.aborted && !isShown) {
       fill(this.place, this.head(path), element('p.error', {role: 'alert'}, messageOf(failure)),
-        acl ? access(acl, () => openAclForm(acl, () => this.show(this.path))) : undefined,
+        acl ? access(acl, () => openAclForm(acl, false, () => this.show(this.path))) : undefined,
         failure.status === 404 && this.past);
     }
   }
@@ -90,8 +90,14 @@ export class ZnodeView {
       const isFirst = !this.shown;
       this.shown = loaded;
       this.draw(loaded, acl);
-      this.showWatches(signal);
-      showLock(this.lock, loaded, signal);
+      // Access rules show the znodes above a grant only as the way to it.
+      this.isGranted = acl.granted?.includes('r') ?? true;
+      if (this.isGranted) {
+        this.showWatches(signal);
+        showLock(this.lock, loaded, signal);
+      } else {
+        fill(this.watches, 'Not visible to you');
+      }
       if (isFirst) {
         this.loaded(path);
       }
@@ -108,12 +114,12 @@ export class ZnodeView {
       if (stat.pzxid !== before.pzxid) {
         Object.assign(this.shown, {stat, nextSequence});
         fill(this.facts, ...facts(this.shown, this.watches));
-        showLock(this.lock, this.shown, signal);
+      }
+      // The queue of a semaphore changes below the children, which the stat does not show.
+      if (this.isGranted && (stat.pzxid !== before.pzxid || stat.numChildren <= LOCK_PARTS_MAX || this.lock.hasChildNodes())) {
+        await showLock(this.lock, this.shown, signal);
       }
       await this.updateChildren();
-    }
-    if (stat.pzxid !== before.pzxid && !signal.aborted) {
-      await this.updated(this.path);
     }
   }
 
@@ -162,14 +168,14 @@ export class ZnodeView {
     this.fillAbovePast(
       this.head(loaded.path),
       this.actions(loaded, acl),
+      this.lock,
       showsData && element('div.bar', {},
         element('div.tabs', {role: 'group', 'aria-label': 'Format'}, ...tabs),
         element('span.size', {}, size(loaded.stat.dataLength)),
         loaded.stat.dataLength > 0 && button('Download', () => saveFile(nameOf(loaded.path) || 'root', bytesOf(loaded)), {class: 'link'})),
       showsData && data,
       loaded.stat.numChildren > 0 && this.children.place,
-      element('div.facts', {}, this.facts, access(acl, may('a') && (() => openAclForm(acl, again)))),
-      this.lock,
+      element('div.facts', {}, this.facts, access(acl, may('a') && (() => openAclForm(acl, this.shown.stat.numChildren > 0, again)))),
       revisionsSection(loaded.path, may('w') ? earlier => openEditor(loaded, again, earlier) : undefined, this.loading.signal));
   }
 
@@ -178,13 +184,14 @@ export class ZnodeView {
     if (!this.past.isConnected) {
       fill(this.place, this.past);
     }
-    [...this.place.children].filter(part => part !== this.past).forEach(part => part.remove());
-    this.past.before(...parts.filter(Boolean));
+    keepingFocus(this.place, () => {
+      [...this.place.children].filter(part => part !== this.past).forEach(part => part.remove());
+      this.past.before(...parts.filter(Boolean));
+    });
   }
 
-  imported(path) {
-    this.show(this.path);
-    return this.updated(path);
+  imported(root) {
+    return root === this.path ? this.show(root) : this.created(root);
   }
 
   head(path) {
@@ -199,7 +206,7 @@ export class ZnodeView {
   actions(loaded, {acl = [], granted = '', grantedOnParent = ''}) {
     const {path} = loaded;
     const isLasting = !isEphemeral(loaded.stat);
-    const exporting = isLasting && button('Export', () => openExport(path));
+    const exporting = isLasting && granted.includes('r') && button('Export', () => openExport(path));
     if (!user()) {
       return element('div.actions', {}, exporting,
         element('span.hint', {}, 'Read-only. ', button('Log in', openLogin, {class: 'link'}), ' to make changes.'));
@@ -214,12 +221,12 @@ export class ZnodeView {
       granted.includes('c') && isLasting && button('New child', () => openCreation(path, acl, this.created), {'data-key': 'n'}),
       isCopyable && button('Copy', () => openCopy(loaded, this.created), {'data-key': 'c'}),
       exporting,
-      isLasting && /[cw]/.test(granted) && button('Import', () => openImport(path, root => (root === path ? this.imported(path) : this.created(root)))),
+      isLasting && /[cw]/.test(granted) && button('Import', () => openImport(root => this.imported(root))),
       isDeletable && !isTooLarge && button('Delete', () => openDeletion(loaded, () => this.deleted(path)), {'data-key': 'Delete', class: 'danger'}),
     ];
     return element('div.actions', {}, ...offered,
       isDeletable && isTooLarge && element('span.hint', {}, 'Too many children to delete here. Use the shell’s deleteall.'),
-      !granted.includes('w') && element('span.hint', {}, 'The ACL does not let this login change the data.'));
+      !granted.includes('w') && element('span.hint', {}, 'An ACL or an access rule does not let this login change the data.'));
   }
 }
 

@@ -1,6 +1,7 @@
 import {login} from './api.js';
 import {element} from './dom.js';
 import {linkTo, parentOf} from './paths.js';
+import {poll} from './polling.js';
 import {searchField} from './search.js';
 import {TreeModel} from './tree-model.js';
 import {TreeView} from './tree-view.js';
@@ -8,6 +9,7 @@ import {ZnodeView} from './znode-view.js';
 
 /** While the user moves through the tree by keyboard, only znodes that stay selected for so long are loaded. */
 const REST_MS = 150;
+const POLL_MS = 3000;
 
 /** The tree stays open while the user visits other views, but no other user gets it. */
 let model = new TreeModel();
@@ -34,10 +36,10 @@ export function showZnodes(place, address) {
     deleted(path) {
       model.remove(path);
       show(parentOf(path));
+      return model.refresh(tree.drawn, signal);
     },
-    updated: path => model.update(path),
   }, signal);
-  const search = searchField(tree.list);
+  const search = searchField(tree.list, () => tree.selected, signal);
   const layout = element('div.znodes', {},
     element('section.side', {}, search.input, tree.list, search.results), details.place);
   place.append(layout);
@@ -59,6 +61,8 @@ export function showZnodes(place, address) {
 
   model.open(model.root);
   go(address);
+  // The page of the znode shows why the server rejects the user.
+  poll(() => model.refresh(tree.drawn, signal), POLL_MS, signal, () => model.close(model.root));
   return {
     go,
     end() {

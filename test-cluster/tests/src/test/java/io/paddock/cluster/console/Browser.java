@@ -13,6 +13,7 @@ import java.util.Map;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.NoSuchElementException;
+import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
@@ -114,6 +115,49 @@ final class Browser implements AutoCloseable {
             return found[0] != null;
         });
         return found[0];
+    }
+
+    /** Like {@link #find}, but also requires that the user can scroll the middle of the element into view. */
+    WebElement see(String selector, String text) throws InterruptedException {
+        WebElement[] found = new WebElement[1];
+        await(selector + " with \"" + text + "\" is neither clipped nor covered", () -> {
+            found[0] = find(selector, text);
+            return Boolean.TRUE.equals(run("""
+                    arguments[0].scrollIntoView({block: 'center', inline: 'center'});
+                    const {x, y, width, height} = arguments[0].getClientRects()[0];
+                    return height > 8 && arguments[0].contains(document.elementFromPoint(x + width / 2, y + height / 2))""", found[0]));
+        });
+        return found[0];
+    }
+
+    /** Saves a picture of the window in {@code target/screenshots}, for people to look at. */
+    void photograph(String name) throws IOException {
+        Path directory = Files.createDirectories(Path.of("target", "screenshots"));
+        Files.write(directory.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
+    }
+
+    /** Lets every request to the API fail, as it does while the server is down. */
+    void disconnect() {
+        driver.executeCdpCommand("Network.enable", Map.of());
+        driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of("*/v1/*")));
+    }
+
+    void reconnect() {
+        driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of()));
+    }
+
+    /** Loads the page again, even if it has a draft. */
+    void reload() {
+        driver.navigate().refresh();
+    }
+
+    /** Presses a visible button with a script, which is faster than the mouse, and also works behind a dialog. */
+    void push(String selector, String text) throws InterruptedException {
+        awaitResult("""
+                const found = [...document.querySelectorAll(arguments[0])]
+                    .find(each => each.textContent.startsWith(arguments[1]) && !each.disabled && each.checkVisibility());
+                found?.click();
+                return found && true""", selector, text);
     }
 
     /** Waits until no visible element matches. */

@@ -51,7 +51,7 @@ final class ConsoleClientsTest {
             browser.click(".session button", "Limit client");
             browser.type("dialog [name=rate]", "42");
             browser.submit();
-            browser.find("#notice", "Slowed " + USER);
+            browser.find("#notice", "Slowed " + USER + ", which has 1 connection");
 
             blockAndRelease(browser);
             browser.assertNoErrors();
@@ -67,10 +67,12 @@ final class ConsoleClientsTest {
         }
     }
 
-    private static void blockAndRelease(Browser browser) throws InterruptedException {
+    private static void blockAndRelease(Browser browser) throws Exception {
         browser.go("#/load");
         browser.find(".limits tr", USER + " 42 1");
         browser.click(".measures button", "Watches");
+        browser.see("[aria-label=Subtrees] small", "100 % from " + USER);
+        browser.photograph("load");
         browser.click("[aria-label=Clients] button", "Limit");
         browser.click("dialog option", "Block");
         browser.submit();

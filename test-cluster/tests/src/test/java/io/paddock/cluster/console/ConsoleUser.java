@@ -79,10 +79,10 @@ public final class ConsoleUser implements AutoCloseable {
                 .startsWith("Deleted" + path)
                 .contains("by super from 127.0.0.1");
         press(".past .plain button", "Restore to before");
+        browser.find(".review", "as of");
         assertThat(Long.decode(browser.run("return document.querySelector('dialog [name=at]').value")
                         .toString()))
                 .isGreaterThanOrEqualTo(Long.decode(zxid));
-        press("dialog button", "Show the plan");
         apply(path);
     }
 
@@ -96,6 +96,7 @@ public final class ConsoleUser implements AutoCloseable {
     private void export(String from, String format, Path file) throws InterruptedException, IOException {
         openDialog(from, "Export");
         set("format", format);
+        press("dialog label", "Leave out the path");
         finish("Download", "Exported");
         Files.move(browser.download(from.substring(from.lastIndexOf('/') + 1) + "." + format), file);
     }
@@ -110,17 +111,14 @@ public final class ConsoleUser implements AutoCloseable {
         openDialog("/", "Import");
         set("root", root);
         ((WebElement) browser.run("return document.querySelector('dialog [type=file]')")).sendKeys(file.toString());
-        browser.awaitResult("""
-                document.querySelector('[name=prunes]').checked = arguments[0];
-                return !document.querySelector('.CodeMirror').CodeMirror.isClean() || null""", prunes);
+        browser.run("document.querySelector('[name=prunes]').checked = arguments[0]", prunes);
         return shownPlan();
     }
 
     /** Like {@link #plan}, for the restore of a subtree. */
     String planRestore(String path, String moment) throws InterruptedException {
         show(path);
-        press(".past button", "1 hour");
-        press(".past .plain button", "Restore to before");
+        press(".past button", "Restore an earlier state");
         set("at", moment);
         return shownPlan();
     }
@@ -153,9 +151,9 @@ public final class ConsoleUser implements AutoCloseable {
         show(root);
     }
 
-    /** Tries to apply the plan that is shown, which must fail because of this znode. */
-    void failToApply(String path) throws InterruptedException {
-        finish("Apply", "Nothing was changed, because of " + path + ".");
+    /** Tries to apply the plan that is shown, which must be outdated. */
+    void failToApply() throws InterruptedException {
+        finish("Apply", "Nothing was changed, because the tree has changed");
     }
 
     private void openDialog(String path, String button) throws InterruptedException {

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The console gives the shell's plan and result for each file in {@code plans}, or rejects it and names the shell.
+ * The console gives the shell's plan and result for each file in {@code plans}, or rejects it.
  *
  * <p>A line with {@code ==} and a name begins a section. Each tool works below a znode of its own, which the paths leave
  * out. The root is {@code /app}.
@@ -117,12 +117,16 @@ final class SharedPlansTest {
                     .doesNotContain(" to create, ");
         }
         if (sections.containsKey("console rejects")) {
-            assertThat(shown).contains(sections.get("console rejects").strip(), "shell");
+            assertThat(shown).contains(sections.get("console rejects").strip());
+        } else if (!sections.containsKey("plan")) {
+            // The shell needs an option where the console needs a tick.
+            assertThat(warnings(ofConsole))
+                    .isEqualTo(sections.get("console warns").strip());
         } else if (sections.get("plan").isEmpty()) {
             assertThat(shown).startsWith("Nothing to do");
         } else {
             assertThat(steps(shown)).as(shown).isEqualTo(steps(sections.get("plan")));
-            assertThat(console.warnings().replace(ofConsole, ""))
+            assertThat(warnings(ofConsole))
                     .isEqualTo(sections.getOrDefault("console warns", "").strip());
             console.apply(ofConsole + root);
             assertThat(AwkwardTrees.differences(
@@ -130,6 +134,10 @@ final class SharedPlansTest {
                             AwkwardTrees.read(client.zookeeper(), ofShell + root)))
                     .isEmpty();
         }
+    }
+
+    private static String warnings(String base) {
+        return console.warnings().replace(base + "/", "/").replace(base, "/");
     }
 
     /** Each case has a name, the earlier tree, the later changes, whether it is rejected, and a part of both messages. */
@@ -157,7 +165,7 @@ final class SharedPlansTest {
         String shown = console.planRestore(root, moment);
 
         assertThat(printed).contains(message);
-        assertThat(isRejected ? shown : console.warnings()).contains(message);
+        assertThat(isRejected ? shown : console.warnings()).containsIgnoringCase(message);
         assertThat(steps(shown)).as(shown).hasSameSizeAs(steps(printed));
     }
 
@@ -209,7 +217,7 @@ final class SharedPlansTest {
         console.plan(Files.writeString(directory.resolve("again.yaml"), "a: x\n"), "/again", true);
         shell.run("-c", "delete /again/job; create /again/job new");
 
-        console.failToApply("/again/job");
+        console.failToApply();
 
         assertThat(client.zookeeper().getChildren("/again", false)).containsExactly("job");
     }
@@ -231,7 +239,7 @@ final class SharedPlansTest {
         }
     }
 
-    /** Returns the steps of a plan, without the hashes that only the shell prints. */
+    /** Returns the steps of a plan, without the hashes. */
     private static List<String> steps(String text) {
         return text.replaceAll("digest:ann:[^:]+:", "auth::")
                 .replaceAll(" bytes, \\w+\\)", " bytes)")

@@ -274,15 +274,6 @@ final class WebConsoleTest {
         assertThat(data("/contested")).isEqualTo("mine");
     }
 
-    /** Presses a button with a script, which is faster than the mouse, and also works behind a dialog. */
-    private static void press(String selector, String text) throws InterruptedException {
-        browser.awaitResult("""
-                const found = [...document.querySelectorAll(arguments[0])]
-                  .find(each => each.textContent.startsWith(arguments[1]) && !each.disabled && each.checkVisibility());
-                found?.click();
-                return found && true""", selector, text);
-    }
-
     private static void show(String path) throws InterruptedException {
         browser.go("#/znodes" + path);
         browser.awaitResult(
@@ -305,37 +296,35 @@ final class WebConsoleTest {
         return browser.awaitResult("return network.running === 0 ? network.writes : null");
     }
 
-    /** Fills in a dialog that asks the server before it writes, and returns the button that writes. */
+    /** Fills in a dialog that asks the server before it writes, and returns the button that asks. */
     private static String prepare(String dialog, String earlier) throws InterruptedException {
         show("/pending");
         switch (dialog) {
             case "editor" -> {
-                press(".actions button", "Edit");
+                browser.push(".actions button", "Edit");
                 browser.edit("mine");
-                press("dialog button", "Review changes");
+                browser.push("dialog button", "Review changes");
             }
-            case "ACL" -> press(".acl button", "Change");
+            case "ACL" -> browser.push(".acl button", "Change");
             case "import" -> {
-                press(".actions button", "Import");
+                browser.push(".actions button", "Import");
                 browser.type("dialog [name=root]", "/pending");
                 browser.edit("{\"$data\": \"mine\"}");
-                press("dialog button", "Show the plan");
             }
             default -> {
-                press(".past button", "Restore an earlier state");
+                browser.push(".past button", "Restore an earlier state");
                 browser.type("dialog [name=at]", earlier);
-                press("dialog button", "Show the plan");
             }
         }
-        return List.of("editor", "ACL").contains(dialog) ? "Save" : "Apply";
+        return List.of("editor", "ACL").contains(dialog) ? "Save" : "Show the plan";
     }
 
     @ParameterizedTest
     @CsvSource({
         "editor, Cancel Escape Back view logout",
         "ACL, Cancel view logout",
-        "import, Cancel Back logout",
-        "restore, Cancel Back"
+        "import, Cancel logout",
+        "restore, Cancel"
     })
     void leavingADialogEndsItsPendingWrite(String dialog, String exits) throws Exception {
         if (zookeeper().exists("/pending", false) == null) {
@@ -354,13 +343,13 @@ final class WebConsoleTest {
                     browser.go("#/load");
                     browser.find("h1", "Load");
                 }
-                case "logout" -> press("#login", "Log out");
-                default -> press("dialog button", exit);
+                case "logout" -> browser.push("#login", "Log out");
+                default -> browser.push("dialog button", exit);
             }
 
             assertThat(writesAfterRelease()).as("writes after %s", exit).isEqualTo(0L);
             if (exit.equals("Back")) {
-                press("dialog button", "Cancel");
+                browser.push("dialog button", "Cancel");
             }
             browser.awaitGone("dialog", "");
         }
@@ -373,22 +362,22 @@ final class WebConsoleTest {
         logIn();
         slowDownNetwork();
         show("/sent");
-        press(".actions button", "Edit");
+        browser.push(".actions button", "Edit");
         browser.edit("reviewed");
-        press("dialog button", "Review changes");
+        browser.push("dialog button", "Review changes");
         submitAndHold("Save");
         browser.run("document.querySelector('.CodeMirror').CodeMirror.setValue('half-typ')");
         assertThat(writesAfterRelease()).isEqualTo(1L);
         assertThat(data("/sent")).isEqualTo("reviewed");
 
         browser.find(".data", "reviewed");
-        press(".actions button", "Delete");
+        browser.push(".actions button", "Delete");
         submitAndHold("Delete");
 
         assertThat(browser.find("dialog", "").getText())
                 .contains("cannot be cancelled")
                 .doesNotContain("Cancel");
-        press("dialog button", "Close");
+        browser.push("dialog button", "Close");
         browser.find("#notice", "cannot be cancelled");
         browser.run("network.release()");
         browser.find("#notice", "Deleted /sent");
@@ -409,7 +398,7 @@ final class WebConsoleTest {
             browser.go(view);
             browser.awaitGone(".path", "hidden-name");
 
-            press("#login", "Log out");
+            browser.push("#login", "Log out");
 
             show("/");
             assertThat(browser.run("return document.body.textContent"))
@@ -426,16 +415,18 @@ final class WebConsoleTest {
         show("/guarded");
         String missing = "return [...document.querySelectorAll('dialog [name]:invalid')].map(each => each.name).join()";
 
-        press(".actions button", "Import");
-        browser.find("dialog", "Import");
-        assertThat(browser.run(missing)).isEqualTo("root");
-        press("dialog button", "Cancel");
+        browser.push(".actions button", "Import");
+        browser.edit("a: b");
+        browser.push("dialog button", "Show the plan");
+        browser.find("dialog .error", "does not name its root");
+        browser.run("window.confirm = () => true");
+        browser.push("dialog button", "Cancel");
 
-        press(".actions button", "New child");
+        browser.push(".actions button", "New child");
         browser.type("dialog [name=path]", "../up");
         assertThat(browser.run(missing)).isEqualTo("acl");
         browser.click("dialog option", "Only you can read");
-        press("dialog button", "Create");
+        browser.push("dialog button", "Create");
         browser.find("dialog .error", "cannot be named");
         assertThat(zookeeper().exists("/up", false)).isNull();
     }
@@ -690,11 +681,11 @@ final class WebConsoleTest {
         browser.click(".actions button", "Edit");
 
         for (List<String> sample : List.of(
-                List.of("{\n\"a\": 1,\n}", "Line 2: JSON allows no comma", "{\"a\": [1]}", "JSON"),
+                List.of("{\n\"a\": 1,\n}", "Line 3: Expected double-quoted property name", "{\"a\": [1]}", "JSON"),
                 List.of("a:\n  b: 1\n c: 2", "Line 3: Bad indentation", "a: !secret b\n---\nc: 1", "YAML"),
                 List.of(
                         "<a>\n<b>\n</a>",
-                        "Line 3: Expected </b>",
+                        "Line 3: Expected closing tag 'b'",
                         "<?xml version='1.0'?><a b='c'>&lt;<![CDATA[<]]></a>",
                         "XML"),
                 List.of("a=1\nb=C:\\users", "Line 2: \\u needs", "a=1\\\n a=2", "Properties"))) {
@@ -746,19 +737,18 @@ final class WebConsoleTest {
         browser.click(".actions button", "Export");
         browser.click("dialog button", "Download");
         Path file = browser.download("from.yaml");
-        assertThat(shell("plan", file.toString(), "--root", "/from")).contains("Nothing to do");
+        assertThat(shell("plan", file.toString())).contains("Nothing to do");
 
         browser.click(".actions button", "Import");
         browser.type("dialog [name=root]", "/to");
         browser.find("dialog [type=file]", "").sendKeys(file.toString());
-        browser.find(".syntax", "Valid YAML");
         browser.click("dialog [name=prunes]", "");
         browser.click("dialog button", "Show the plan");
         browser.find(".review", "4 to create, 1 to change, 1 to delete");
         zookeeper().setData("/to", "newer".getBytes(StandardCharsets.UTF_8), -1);
         browser.click("dialog [name=consent]", "");
         browser.click("dialog button", "Apply");
-        browser.find("dialog .error", "Nothing was changed, because of /to.");
+        browser.find("dialog .error", "Nothing was changed, because the tree has changed");
         browser.click("dialog button", "Back");
         browser.click("dialog button", "Show the plan");
         browser.click("dialog [name=consent]", "");

@@ -77,7 +77,7 @@ final class CopyPairsTest {
         console = new ConsoleUser(port, Files.createDirectory(directory.resolve("browser")));
         ROWS.addAll(List.of(shell.rows(), http.rows(), console.rows()));
         CopyRows.Copier restore = new CopyRows.Copier(
-                "console restore", (from, to) -> console.restore(to, shell.copyAndDelete(from, to)));
+                "restore in the console", (from, to) -> console.restore(to, shell.copyAndDelete(from, to)));
         ROWS.add(new CopyRows(List.of(restore), List.of(), List.of()));
     }
 

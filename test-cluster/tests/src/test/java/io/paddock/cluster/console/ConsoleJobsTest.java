@@ -1,0 +1,568 @@
+package io.paddock.cluster.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.ensemble.FreePorts;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.command.EnsembleFormat;
+import io.paddock.shell.EmbeddedShell;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.openqa.selenium.Keys;
+
+/** The jobs of an operator and of a tenant, in a small window, on a server that enforces access rules. */
+@Tag("surface")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+final class ConsoleJobsTest {
+    private static final String OPERATOR = "ann:secret";
+    private static final int PORT = FreePorts.next();
+    private static final int SESSION_MS = 40_000;
+
+    @TempDir
+    private static Path profile;
+
+    private static LocalEnsemble ensemble;
+    private static OfficialClient client;
+    private static Browser browser;
+    private static HttpClient http;
+
+    interface Action {
+        void run() throws Exception;
+    }
+
+    /**
+     * A dialog that writes.
+     *
+     * @param view the address of its page
+     * @param steps the first opens it, and each leads to a state in which its main button sends a request
+     */
+    record Dialog(String name, String view, List<Action> steps) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    @BeforeAll
+    static void start() throws Exception {
+        Browser.require();
+        ensemble = LocalEnsemble.start(ConsoleUser.settings(PORT)
+                .withConfig("enforceQuota", "true")
+                .withConfig("paddock.operators", "digest:" + DigestAuthenticationProvider.generateDigest(OPERATOR)));
+        client = operator();
+        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        Deadline.in(Duration.ofMinutes(1))
+                .await(
+                        "the newest format",
+                        () -> api("GET znodes/zookeeper/paddock", "").contains("format=" + EnsembleFormat.CURRENT));
+        new EmbeddedShell(ensemble.connectString(), OPERATOR).run("access", "mode", "enforce", "--yes");
+        create("/w", "/w/a");
+        api("POST tenants/fixed", "{\"password\": \"first\"}");
+        api("POST rotations/fixed", "{\"password\": \"second\"}");
+        api("POST tenants/single", "{\"password\": \"first\"}");
+        browser = new Browser(profile);
+    }
+
+    private static OfficialClient operator() throws Exception {
+        OfficialClient opened = OfficialClient.connect(ensemble.connectString(), SESSION_MS);
+        opened.zookeeper().addAuthInfo("digest", OPERATOR.getBytes(StandardCharsets.UTF_8));
+        return opened;
+    }
+
+    @AfterAll
+    static void stop() {
+        try {
+            Optional.ofNullable(browser).ifPresent(Browser::close);
+        } finally {
+            Optional.ofNullable(http).ifPresent(HttpClient::close);
+            Optional.ofNullable(client).ifPresent(OfficialClient::close);
+            Optional.ofNullable(ensemble).ifPresent(LocalEnsemble::close);
+        }
+    }
+
+    @BeforeEach
+    void openConsole() throws InterruptedException {
+        browser.resize(900, 500);
+        browser.open("about:blank");
+        browser.open("http://127.0.0.1:" + PORT + "/#/load");
+        logIn(OPERATOR);
+    }
+
+    @AfterEach
+    void checkPage() {
+        browser.reconnect();
+        browser.assertNoErrors();
+    }
+
+    private static void logIn(String login) throws InterruptedException {
+        String[] parts = login.split(":", 2);
+        browser.push("#login", "Log in");
+        set("user", parts[0]);
+        set("password", parts[1]);
+        browser.push("dialog button", "Log in");
+        browser.find("#login", "Log out");
+        browser.run("window.confirm = () => true");
+    }
+
+    private static void set(String name, String value) throws InterruptedException {
+        browser.awaitResult("""
+                const field = document.querySelector(`dialog [name=${arguments[0]}]`);
+                if (!field?.checkVisibility()) return null;
+                field.value = arguments[1];
+                return field.dispatchEvent(new Event('input', {bubbles: true}))""", name, value);
+    }
+
+    private static void show(String path) throws InterruptedException {
+        browser.go("#/znodes" + path);
+        browser.awaitResult(
+                "return document.querySelector('.znode .path')?.textContent === arguments[0] || null", path);
+    }
+
+    private static ZooKeeper zookeeper() {
+        return client.zookeeper();
+    }
+
+    private static Op creation(String path) {
+        return Op.create(
+                path, ("in " + path).getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    private static void create(String... paths) throws Exception {
+        zookeeper().multi(Stream.of(paths).map(ConsoleJobsTest::creation).toList());
+    }
+
+    private static List<String> createChildren(String parent, int count) throws Exception {
+        List<String> paths = IntStream.range(0, count)
+                .mapToObj(number -> String.format(Locale.ROOT, "%s/c%06d", parent, number))
+                .toList();
+        for (int begin = 0; begin < count; begin += 5000) {
+            create(paths.subList(begin, Math.min(count, begin + 5000)).toArray(String[]::new));
+        }
+        return paths;
+    }
+
+    /** Sends a request as the operator. */
+    private static String api(String request, String body) throws InterruptedException {
+        String[] words = request.split(" ", 2);
+        try {
+            return http.send(
+                            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + PORT + "/v1/" + words[1]))
+                                    .timeout(Duration.ofMinutes(1))
+                                    .header(
+                                            "Authorization",
+                                            "Basic "
+                                                    + Base64.getEncoder()
+                                                            .encodeToString(OPERATOR.getBytes(StandardCharsets.UTF_8)))
+                                    .method(words[0], HttpRequest.BodyPublishers.ofString(body))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString())
+                    .body();
+        } catch (IOException failed) {
+            throw new AssertionError(request, failed);
+        }
+    }
+
+    static Stream<Dialog> dialogs() {
+        String session = "#/sessions/0x" + Long.toHexString(zookeeper().getSessionId());
+        Action review = () -> {
+            browser.push("dialog .primary", "");
+            browser.find("dialog :is(.review, .lockout)", "");
+            browser.run(
+                    "document.querySelectorAll('dialog :is([name=consent], [name=isMeant])').forEach(box => box.click())");
+        };
+        return Stream.of(
+                dialog("edit", "#/znodes/w", opening("Edit", () -> browser.edit("mine")), review),
+                dialog("create", "#/znodes/w", opening("New child", () -> set("path", "b"))),
+                dialog("copy", "#/znodes/w", opening("Copy", () -> set("to", "/w2"))),
+                dialog("delete", "#/znodes/w", opening("Delete", () -> set("confirmation", "w"))),
+                dialog(
+                        "protect",
+                        "#/znodes/w",
+                        opening("Change", () -> {
+                            browser.push(".entry label", "Delete");
+                            set("extent", "subtree-acls");
+                        }),
+                        review),
+                dialog(
+                        "import",
+                        "#/znodes/w",
+                        opening("Import", () -> browser.edit("{$source: {root: /w}, a: new}")),
+                        review),
+                dialog("restore", "#/znodes/w", opening("Restore an earlier", () -> set("at", earlierZxid())), review),
+                dialog("end a session", session, opening("End session", () -> browser.find("dialog", "ephemeral"))),
+                dialog("limit", "#/load", opening("Limit a client", () -> set("client", "digest:single"))),
+                dialog("add a tenant", "#/tenants", opening("Add a tenant", () -> set("tenant", "unwanted"))),
+                dialog("change a tenant", "#/tenants/single", opening("Change", () -> set("rate", "7"))),
+                dialog("rotate", "#/tenants/single", opening("New password", () -> browser.find("dialog", "leaked"))),
+                dialog(
+                        "end a password",
+                        "#/tenants/fixed",
+                        opening("End the old", () -> browser.find("dialog", "Even if"))),
+                dialog("remove a tenant", "#/tenants/fixed", opening("Remove", () -> set("confirmation", "fixed"))));
+    }
+
+    private static Dialog dialog(String name, String view, Action... steps) {
+        return new Dialog(name, view, List.of(steps));
+    }
+
+    private static Action opening(String button, Action filling) {
+        return () -> {
+            browser.push("main button", button);
+            filling.run();
+        };
+    }
+
+    /** Returns a moment at which {@code /w/a} had other data. */
+    private static String earlierZxid() throws Exception {
+        return "0x" + Long.toHexString(zookeeper().exists("/w/a", false).getCzxid());
+    }
+
+    /** Returns all that a dialog can change. */
+    private static List<Object> state() throws Exception {
+        return List.of(
+                zookeeper().exists("/", false),
+                zookeeper().exists("/w", false),
+                zookeeper().exists("/w/a", false),
+                api("GET tenants", ""),
+                api("GET limits", ""));
+    }
+
+    @ParameterizedTest
+    @MethodSource("dialogs")
+    void aDialogThatIsCancelledReloadedOrCutOffAtAnyStepChangesNothing(Dialog dialog) throws Exception {
+        zookeeper().setData("/w/a", new byte[] {'2'}, -1);
+        List<Object> before = state();
+
+        for (int count = 1; count <= dialog.steps().size(); count++) {
+            for (String exit : List.of("cancel", "lose the server", "reload")) {
+                browser.go(dialog.view());
+                for (Action step : dialog.steps().subList(0, count)) {
+                    step.run();
+                }
+                if (exit.equals("cancel")) {
+                    browser.see("dialog .primary", "");
+                    browser.photograph("dialog-" + dialog.name().replace(' ', '-') + "-" + count);
+                }
+                leave(exit);
+
+                assertThat(state()).as("after step %d: %s", count, exit).isEqualTo(before);
+            }
+        }
+    }
+
+    private static void leave(String exit) throws Exception {
+        if (exit.equals("reload")) {
+            browser.reload();
+            logIn(OPERATOR);
+            return;
+        }
+        if (exit.equals("lose the server")) {
+            browser.disconnect();
+            browser.push("dialog .primary", "");
+            browser.find("#health", "Unknown");
+        }
+        browser.push("dialog button", "Cancel");
+        browser.awaitGone("dialog", "");
+        browser.reconnect();
+        // A request that was still being repeated would have to end before this line disappears.
+        browser.awaitGone("#connection", "does not answer");
+        browser.awaitGone("#health", "Unknown");
+    }
+
+    @Test
+    void anExportReturnsToItsPlaceAndLeavesItsParentAlone() throws Exception {
+        create("/prod", "/prod/exp");
+        createChildren("/prod/exp", 1201);
+        zookeeper().create("/prod/exp/long", new byte[850_000], Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
+        show("/prod/exp");
+        browser.push(".actions button", "Export");
+        browser.push("dialog button", "Download");
+        Path file = browser.download("exp.yaml");
+        browser.push(".actions button", "Delete");
+        set("confirmation", "exp");
+        browser.push("dialog button", "Delete");
+        browser.find(".data", "in /prod");
+        browser.awaitGone(".row", "exp");
+
+        browser.push(".actions button", "Import");
+        browser.find("dialog [type=file]", "").sendKeys(file.toString());
+        browser.push("dialog button", "Show the plan");
+        browser.see(".review p", "in /prod/exp");
+        browser.push("dialog button", "Apply");
+        browser.find(".path", "exp");
+
+        assertThat(zookeeper().exists("/prod/exp", false).getNumChildren()).isEqualTo(1202);
+        assertThat(zookeeper().getData("/prod/exp/long", false, null)).hasSize(850_000);
+        assertThat(zookeeper().exists("/prod", false).getVersion()).isZero();
+    }
+
+    @Test
+    void oneRowRestoresASubtreeThatWasDeletedZnodeByZnodeAndNothingElse() throws Exception {
+        create("/team", "/team/kz", "/team/other");
+        List<String> children = createChildren("/team/kz", 1100);
+        // More than one page of the log, in several transactions.
+        for (int begin = 0; begin < children.size(); begin += 50) {
+            zookeeper()
+                    .multi(children.subList(begin, begin + 50).stream()
+                            .map(path -> Op.delete(path, -1))
+                            .toList());
+        }
+        zookeeper().delete("/team/kz", -1);
+        try (OfficialClient other = operator()) {
+            other.zookeeper().setData("/team/other", new byte[] {'x'}, -1);
+        }
+        show("/team");
+
+        browser.push(".past button", "1 hour");
+        browser.see(".past .plain", "/team/kz and at least");
+        browser.photograph("log");
+        browser.push(".past .plain:has(.delete) button", "Restore to before");
+        browser.see(".review p", "in /team/kz");
+        browser.push("dialog button", "Apply");
+        browser.find(".path", "kz");
+
+        assertThat(zookeeper().exists("/team/kz", false).getNumChildren()).isEqualTo(1100);
+        assertThat(zookeeper().getData("/team/other", false, null)).containsExactly('x');
+    }
+
+    @Test
+    void theFormForAclsProtectsAWholeSubtreeAndTheSearchFindsItsValues() throws Exception {
+        create("/safe", "/safe/db", "/safe/db/key");
+        show("/safe");
+
+        browser.push(".acl button", "Change");
+        browser.click(".entry option", "Me");
+        browser.click("dialog option", "everything below");
+        browser.push("dialog button", "Save");
+        browser.see(".lockout p", "This changes 3 of 3 znodes");
+        browser.click("[name=isMeant]", "");
+        browser.push("dialog button", "Save");
+        browser.find("#notice", "Saved the ACL of 3 znodes");
+        browser.type("[type=search]", "IN /safe/db/k");
+
+        assertThat(browser.see(".results li", "/safe/db/key").getText()).contains("in the value");
+        browser.photograph("search");
+        assertThat(zookeeper().getACL("/safe/db/key", null))
+                .singleElement()
+                .matches(entry -> entry.getId().getId().startsWith("ann:"));
+    }
+
+    @Test
+    void theHoldersOfLocksAndTheQueueOfASemaphoreAreVisible() throws Exception {
+        create("/jobs", "/jobs/mutex", "/jobs/sem", "/jobs/sem/leases", "/jobs/sem/locks");
+        try (OfficialClient holder = operator()) {
+            for (String name : List.of("mutex/a-lock-", "mutex/b-lock-", "sem/leases/_c_a-lease-")) {
+                holder.zookeeper().create("/jobs/" + name, null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+            }
+            show("/jobs/mutex");
+            browser.see(".lock .holder", "digest:ann");
+            browser.see(".lock tr", "Waits");
+            browser.photograph("znode-lock");
+            show("/jobs/sem");
+            browser.see(".lock tr", "Holds");
+
+            holder.zookeeper()
+                    .create("/jobs/sem/locks/_c_b-lock-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
+
+            browser.see(".lock tr", "Waits");
+            browser.click("nav a", "Locks");
+            browser.see(".locks h2", "/jobs/mutex");
+            browser.see(".locks h2", "/jobs/sem");
+            browser.photograph("locks");
+        }
+        browser.see(".locks", "No lock is held");
+    }
+
+    /** It runs last, because its znodes would slow the searches of the other tests. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aLongListHasPositionsAFilterAndAJumpAndKeepsItsPlaceAndTheFocus() throws Exception {
+        create("/many");
+        createChildren("/many", 100_000);
+        show("/many");
+
+        browser.see(".position", "1–50 of 100");
+        browser.click(".paging button", "Last");
+        browser.see(".children a", "c099999");
+        browser.type(".paging [name=start]", "c0500" + Keys.ENTER);
+        browser.click(".children a", "c050001");
+        browser.find(".path", "c050001");
+        browser.run("history.back()");
+        browser.run("arguments[0].focus()", browser.see(".children a", "c050002"));
+        zookeeper().setData("/many/c050003", "changed".getBytes(StandardCharsets.UTF_8), -1);
+        browser.find(".children td", "changed");
+
+        assertThat(browser.run("return document.activeElement.textContent")).isEqualTo("c050002");
+        browser.type(".paging [name=contains]", "7777" + Keys.ENTER);
+        browser.see(".position", "1–19 of 19");
+        browser.photograph("children");
+    }
+
+    @Test
+    void anOperatorManagesATenantWhoSeesAndImportsOnlyItsOwnSubtree() throws Exception {
+        create("/hidden-from-shop");
+        browser.go("#/tenants");
+        browser.push("button", "Add a tenant");
+        set("tenant", "shop");
+        set("nodesMax", "5");
+        browser.push("dialog button", "Add");
+        String password = browser.see("dialog .password", "").getText();
+        browser.push("dialog button", "Close");
+        browser.see(".session dd", "of 5");
+        browser.photograph("tenants");
+        show("/hidden-from-shop");
+        browser.push("#login", "Log out");
+        browser.find(".znode", "Log in to see this");
+        browser.photograph("guest");
+        assertThat(browser.run("return location.hash + document.body.textContent"))
+                .asString()
+                .doesNotContain("hidden-from-shop");
+
+        logIn("shop:" + password);
+        show("/");
+        browser.see(".row", "shop");
+        browser.see(".children a", "shop");
+        browser.photograph("tenant-root");
+        assertThat(browser.run("return document.body.textContent")).asString().doesNotContain("hidden-from-shop");
+        importAsTenant();
+        for (String view : List.of("Overview", "Sessions", "Load", "Locks", "Tenants")) {
+            browser.click("nav a", view);
+            browser.find("main :is(h1, .cause)", "");
+            browser.awaitGone("main", "…");
+            browser.photograph("tenant-" + view);
+            assertThat(browser.run("return document.body.textContent"))
+                    .asString()
+                    .doesNotContain("hidden-from-shop", "digest:ann");
+        }
+
+        api("DELETE tenants/shop", "");
+        browser.find("#login", "Log in");
+        browser.find("#health", "Unknown");
+    }
+
+    private static void importAsTenant() throws Exception {
+        show("/shop");
+        browser.push(".actions button", "Import");
+        for (List<String> rejected : List.of(
+                List.of("/hidden-from-shop", "a: b", "may not read"),
+                List.of("/shop", "{a: 1, b: 2, c: 3, d: 4, e: 5}", "hard quota"))) {
+            set("root", rejected.get(0));
+            browser.edit(rejected.get(1));
+            browser.push("dialog button", "Show the plan");
+            browser.see("dialog .error", rejected.get(2));
+        }
+        browser.edit("{a: 1, b: {$acl: 'auth::cdrwa'}}");
+        browser.push("dialog button", "Show the plan");
+        browser.push("dialog button", "Apply 2 changes");
+        browser.see(".children a", "b");
+        browser.photograph("tenant-own");
+        assertThat(zookeeper().getChildren("/shop", false)).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
+    void anOperatorChangesRotatesAndRemovesATenant() throws Exception {
+        api("POST tenants/brief", "{}");
+        browser.go("#/tenants/brief");
+
+        browser.push(".session button", "Change");
+        set("rate", "77");
+        set("grant", "/shared:r");
+        browser.push("dialog button", "Save");
+        browser.see(".session dd", "77");
+        browser.see(".session td", "/shared");
+        browser.push(".session button", "New password");
+        browser.push("dialog button", "Generate");
+        browser.see("dialog .password", "");
+        browser.push("dialog button", "Close");
+        browser.push(".session button", "End the old password");
+        browser.push("dialog button", "End it");
+        browser.awaitGone(".session button", "End the old password");
+        browser.push(".session button", "Remove");
+        set("confirmation", "brief");
+        browser.push("dialog button", "Remove");
+        browser.find("#notice", "Removed");
+
+        assertThat(api("GET tenants", "")).doesNotContain("brief");
+        assertThat(zookeeper().exists("/brief", false)).as("its data stays").isNotNull();
+    }
+
+    @Test
+    void theHealthAndTheServersAreUnknownWhileTheServerIsSilent() throws Exception {
+        browser.go("#/ensemble");
+        browser.see("[data-server]", "Heap");
+        browser.photograph("overview");
+        assertThat(browser.run("const nav = document.querySelector('nav'); return nav.scrollWidth <= nav.clientWidth"))
+                .isEqualTo(true);
+        browser.run(Files.readString(Path.of("src/test/resources/browser/slow-network.js")));
+
+        browser.run("network.hold()");
+
+        browser.see(".health h1", "unknown");
+        browser.see("[data-server] .role", "Unknown");
+        browser.photograph("overview-silent");
+        browser.run("network.release()");
+        browser.awaitGone("#health", "Unknown");
+    }
+
+    @Test
+    void aLimitThatSlowsNobodySaysSo() throws Exception {
+        browser.push("button", "Limit a client");
+        set("client", "digest:mistyped");
+        browser.push("dialog button", "Limit");
+
+        browser.see("dialog .warning", "Check the name");
+        api("DELETE limits?client=digest:mistyped", "");
+    }
+
+    @Test
+    void noViewIsWiderThanAPhone() throws Exception {
+        browser.resize(375, 667);
+        List<String> tooWide = new ArrayList<>();
+
+        for (String view : List.of("ensemble", "znodes/w", "sessions", "load", "locks", "tenants", "tenants/fixed")) {
+            browser.go("#/" + view);
+            browser.find("main :is(td, dd, .locks .hint)", "");
+            browser.photograph("phone-" + view.replace('/', '-'));
+            if (browser.run(
+                            "return [...document.querySelectorAll('html, nav, main, .list, .znode')].some(each => each.scrollWidth > each.clientWidth)")
+                    .equals(true)) {
+                tooWide.add(view);
+            }
+        }
+
+        assertThat(tooWide).isEmpty();
+    }
+}
