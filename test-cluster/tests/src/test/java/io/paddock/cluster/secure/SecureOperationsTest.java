@@ -109,6 +109,17 @@ final class SecureOperationsTest {
         assertThat(output).contains("x509:CN=operator", "x509:CN=shop", "No client is limited");
     }
 
+    @Test
+    void theOperatorFreesAStuckLock() throws Exception {
+        desk().run("setsid " + SHOP + "lock /shop/stuck -- sleep 3600 >holder.log 2>&1 &");
+        String holder = desk().await(OPERATOR + "locks /shop/stuck", "0x").replaceFirst("(?s).*?(0x\\p{XDigit}+).*", "$1");
+
+        assertThat(desk().run(OPERATOR + "sessions " + holder)).contains("x509:CN=shop");
+        desk().run(OPERATOR + "expire-session " + holder);
+
+        assertThat(desk().run(SHOP + "lock /shop/stuck -- echo free")).contains("free");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"backups", "share/of/zk2"})
     void aBackupShareThatHangsDelaysNoStartOrMetricAndHealthNamesIt(String backups) throws Exception {
