@@ -2,6 +2,7 @@
 # Starts one server. Builds what is missing first.
 #   start-server.sh [--daemon | --systemd] [--pid-file=FILE] [CONFIG]
 #   start-server.sh --check [CONFIG]
+#   start-server.sh --temporary
 #   start-server.sh --prepare | --version
 # CONFIG is a zoo.cfg; without it, one server on 127.0.0.1:2181 with its data under ./data,
 #   and the web console on 127.0.0.1:8080 or the next free port.
@@ -9,6 +10,8 @@
 #   in dataDir/paddock.pid, its log in dataDir/paddock.log (or in PADDOCK_LOG_DIR).
 # --systemd: for a unit with Type=notify and NotifyAccess=all; runs in the foreground, and logs to its output and that file.
 # --pid-file=FILE: also writes the pid to FILE, for a service manager.
+# --temporary: for tests; runs an empty server on free ports, and prints its addresses as one line of JSON when it serves. It
+#   ends on a signal or with the process that has started it, and deletes its data.
 # --check: starts no server, but fails if the configuration, its keys or the environment would prevent a start. Like a start,
 #   it creates missing directories, so run it as the server's user.
 # --prepare: starts no server, but trains the class caches of server and shell, which make starts faster. A server does so in
@@ -25,6 +28,7 @@ set -euo pipefail
 is_daemon=
 is_service=
 is_check=
+is_temporary=
 is_preparation=
 is_version=
 pid_file=
@@ -34,6 +38,7 @@ for argument in "$@"; do
     --daemon) is_daemon=yes ;;
     --systemd) is_service=yes ;;
     --check) is_check=yes ;;
+    --temporary) is_temporary=yes ;;
     --prepare) is_preparation=yes ;;
     --version) is_version=yes ;;
     --pid-file=?*) pid_file=${argument#*=} ;;
@@ -42,6 +47,16 @@ for argument in "$@"; do
     *) arguments+=("$argument") ;;
   esac
 done
+if [ -n "$is_temporary" ]; then
+  if [ $# -gt 1 ]; then
+    printf '%s\n' '--temporary takes no configuration and no other option. Give settings in SERVER_JVMFLAGS, as -Dzookeeper.NAME=VALUE.' >&2
+    exit 2
+  fi
+  find_java
+  build_server >&2
+  . "$PADDOCK_ROOT/libexec/paddock-temporary.sh"
+  run_temporary_server
+fi
 if [ -n "$pid_file" ] && [ -z "$is_daemon$is_service" ]; then
   printf '%s\n' '--pid-file needs --daemon or --systemd.' >&2
   exit 2

@@ -1,0 +1,83 @@
+# Read by start-server.sh: runs a throwaway server for --temporary. Not a program.
+# The caller may end this script in any way, or be killed itself. So a second process, the keeper, owns the server and its
+# directory. It has its own process group, which a signal to the caller's group does not reach.
+# shellcheck shell=bash
+
+# Whether the process $1 is still a child of $2. A parent that has ended loses its children even before it is collected.
+is_child_of() {
+  local fields parent
+  if [ -r /proc/self/stat ]; then
+    read -r fields 2>/dev/null <"/proc/$1/stat" || return
+    read -r _ parent _ <<<"${fields##*) }"
+  else
+    read -r parent <<<"$(ps -o ppid= -p "$1")"
+  fi
+  [ "$parent" = "$2" ]
+}
+
+# Starts the server in the directory $1, in place of this process.
+become_temporary_server() {
+  cd "$1" || exit
+  printf '%s\n' dataDir=data dataLogDir=data clientPortAddress=127.0.0.1 clientPort=0 \
+    paddock.httpApi=true admin.serverAddress=127.0.0.1 admin.serverPort=0 >zoo.cfg
+  # These variables belong to an installed server, or would leave files elsewhere.
+  unset ZOOCFGDIR ZOO_LOG_DIR PADDOCK_LOG_DIR PADDOCK_START_PLAN
+  export PADDOCK_TRAINING_DELAY=never SERVER_JVMFLAGS="-XX:-UsePerfData -Djava.io.tmpdir=. ${SERVER_JVMFLAGS:-}"
+  exec "$BASH" "$PADDOCK_ROOT/bin/start-server.sh" "$1/zoo.cfg"
+}
+
+# Prints the line of JSON for the server in the directory $1. Prints nothing until it serves.
+temporary_addresses() {
+  local state='' address url data
+  read -r state address 2>/dev/null <"$1/data/paddock.status" || true
+  [ "$state" = serving ] || return 0
+  url=$(sed -n 's|^The web console is at \(.*[^/]\)/*$|\1|p' "$1/paddock.log")
+  [ -n "$url" ] || return 0
+  data=${1//\\/\\\\}/data
+  data=${data//\"/\\\"}
+  printf '{"connectString":"%s","httpUrl":"%s","dataDir":"%s","pid":%s}\n' "$address" "$url" "$data" "$$"
+}
+
+# The keeper. It exits with 0 if the server was to stop, and with 1 if it has ended by itself.
+keep_temporary_server() {
+  local self addresses='' is_wanted=yes
+  self=$(exec sh -c 'echo "$PPID"')
+  trap 'is_wanted=' TERM INT HUP
+  trap : PIPE
+  # The trap needs these after the function has ended. The data is worthless, so the server need not stop cleanly.
+  temporary_server=
+  temporary_directory=$(mktemp -d "${TMPDIR:-/tmp}/paddock-temporary.XXXXXX")
+  trap '{ kill -KILL -- "-$temporary_server"; wait; } 2>/dev/null || true; rm -rf "$temporary_directory"' EXIT
+  temporary_directory=$(CDPATH='' cd -- "$temporary_directory" && pwd)
+  set -m
+  become_temporary_server "$temporary_directory" >"$temporary_directory/paddock.log" 2>&1 &
+  temporary_server=$!
+  set +m
+  while [ -n "$is_wanted" ] && is_child_of "$self" "$$" && is_child_of "$$" "$PPID"; do
+    if ! kill -0 "$temporary_server" 2>/dev/null; then
+      printf 'The temporary server has ended. The end of its log:\n' >&2
+      tail -n 20 "$temporary_directory/paddock.log" >&2
+      exit 1
+    fi
+    if [ -z "$addresses" ]; then
+      addresses=$(temporary_addresses "$temporary_directory")
+      # This fails if the caller has ended before this script could learn who it was.
+      [ -z "$addresses" ] || printf '%s\n' "$addresses" || exit 1
+    fi
+    sleep 0.1 || true
+  done
+  exit 0
+}
+
+# Exits when the server has ended and its directory is gone.
+run_temporary_server() {
+  local keeper status=0
+  [[ ${TMPDIR:-} != *[[:cntrl:]]* ]] || fail 'TMPDIR has a control character.'
+  set -m
+  keep_temporary_server </dev/null &
+  keeper=$!
+  set +m
+  trap 'kill "$keeper" 2>/dev/null || true; while kill -0 "$keeper" 2>/dev/null; do wait "$keeper" || true; done; exit 0' TERM INT HUP
+  wait "$keeper" || status=$?
+  exit "$status"
+}

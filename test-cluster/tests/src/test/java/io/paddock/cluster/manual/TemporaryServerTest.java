@@ -1,0 +1,173 @@
+package io.paddock.cluster.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.client.Clients;
+import io.paddock.cluster.time.Deadline;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+
+/** Runs {@code paddock server --temporary}. */
+@Tag("surface")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class TemporaryServerTest {
+    private static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
+
+    private final List<Process> started = new ArrayList<>();
+
+    @TempDir
+    private Path directory;
+
+    private Path temporary;
+
+    @BeforeEach
+    void createTheTemporaryDirectory() throws IOException {
+        temporary = Files.createDirectory(directory.resolve("a \"b\" $c"));
+    }
+
+    @AfterEach
+    void stop() {
+        started.forEach(Process::destroyForcibly);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"python, /usr/bin/python3", "bash, bash"})
+    void theRecipesOfTheManualWriteAndLeaveNothing(String language, String program) throws Exception {
+        Clients.require("kazoo", List.of("/usr/bin/python3", "-c", "import kazoo"));
+        String recipe = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(ROOT.resolve("docs/learn/testing.md")))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
+
+        Process test = start(program, "-c", recipe);
+
+        assertThat(outputOf(test)).contains("/n-0000000000");
+        assertThat(test.waitFor()).isZero();
+        assertThat(recipe.lines()).hasSizeLessThanOrEqualTo(15);
+        awaitEmpty();
+    }
+
+    @Test
+    void afterSigtermTheCommandExitsWhenEverythingIsGone() throws Exception {
+        Process command = start("bash", "-c", "exec paddock server --temporary");
+        JsonNode addresses = new ObjectMapper()
+                .readTree(command.inputReader(StandardCharsets.UTF_8).readLine());
+        List<ProcessHandle> servers = serversBelow(command);
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            URI ready = URI.create(addresses.get("httpUrl").asString() + "/ready");
+            assertThat(http.send(HttpRequest.newBuilder(ready).build(), HttpResponse.BodyHandlers.ofString())
+                            .body())
+                    .isEqualTo("ready\n");
+        }
+        assertThat(Path.of(addresses.get("dataDir").asString())).isDirectory().startsWith(temporary);
+        assertThat(addresses.get("pid").asLong()).isEqualTo(command.pid());
+
+        command.toHandle().destroy();
+
+        assertThat(command.waitFor()).isZero();
+        assertThat(temporary).isEmptyDirectory();
+        assertThat(servers).noneMatch(ProcessHandle::isAlive);
+        assertThat(outputOf(command)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$$", "$!", "-$$"})
+    void aKillOfTheParentTheCommandOrTheirGroupLeavesNothing(String victim) throws Exception {
+        Process parent = start(
+                "setsid", "bash", "-c", "paddock server --temporary & read -r; kill -9 -- " + victim + "; wait");
+        assertThat(parent.inputReader(StandardCharsets.UTF_8).readLine()).contains("connectString");
+        List<ProcessHandle> servers = serversBelow(parent);
+
+        parent.getOutputStream().close();
+
+        awaitEmpty();
+        assertThat(servers).noneMatch(ProcessHandle::isAlive);
+    }
+
+    @Test
+    void aParentThatIsKilledDuringTheStartLeavesNothing() throws Exception {
+        Process parent = start("bash", "-c", "paddock server --temporary & wait");
+        soon().await("the directory exists", () -> temporary.toFile().list().length > 0);
+
+        parent.toHandle().destroyForcibly();
+
+        awaitEmpty();
+    }
+
+    @Test
+    void aStartThatFailsNamesTheCauseAndLeavesNothing() throws Exception {
+        Process command = start("bash", "-c", "SERVER_JVMFLAGS=-XX:+Nonsense paddock server --temporary 2>&1");
+
+        assertThat(outputOf(command)).contains("Nonsense").doesNotContain("connectString");
+        assertThat(command.waitFor()).isOne();
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Test
+    void aConfigurationIsRejectedBecauseItsDataIsNotTemporary() throws Exception {
+        Process command = start("bash", "-c", "paddock server --temporary zoo.cfg 2>&1");
+
+        assertThat(outputOf(command)).contains("takes no configuration");
+        assertThat(command.waitFor()).isEqualTo(2);
+    }
+
+    private Process start(String... words) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(words).directory(temporary.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
+        builder.environment()
+                .putAll(Map.of(
+                        "PATH", ROOT.resolve("bin") + ":" + System.getenv("PATH"),
+                        "JAVA_HOME", System.getProperty("java.home"),
+                        "HOME", directory.toString(),
+                        "TMPDIR", temporary.toString(),
+                        "PADDOCK_HEAP", "128m",
+                        "PADDOCK_TRAINING_DELAY", "never",
+                        "SERVER_JVMFLAGS", "-XX:TieredStopAtLevel=1"));
+        started.add(builder.start());
+        return started.getLast();
+    }
+
+    private static List<ProcessHandle> serversBelow(Process process) {
+        List<ProcessHandle> servers = process.descendants()
+                .filter(child -> child.info().command().orElse("").endsWith("/java"))
+                .toList();
+        assertThat(servers).isNotEmpty();
+        return servers;
+    }
+
+    private static String outputOf(Process process) throws IOException {
+        return process.inputReader(StandardCharsets.UTF_8).readAllAsString();
+    }
+
+    private void awaitEmpty() throws InterruptedException {
+        soon().await("the directory is gone", () -> temporary.toFile().list().length == 0);
+    }
+
+    private static Deadline soon() {
+        return Deadline.in(Duration.ofMinutes(3));
+    }
+}
