@@ -47,7 +47,7 @@ keep_temporary_server() {
   # The trap needs these after the function has ended. The data is worthless, so the server need not stop cleanly.
   temporary_server=
   temporary_directory=$(mktemp -d "${TMPDIR:-/tmp}/paddock-temporary.XXXXXX")
-  trap '{ kill -KILL -- "-$temporary_server"; wait; } 2>/dev/null || true; rm -rf "$temporary_directory"' EXIT
+  trap '{ kill -KILL -- "-$temporary_server"; wait "$temporary_server"; } 2>/dev/null || true; rm -rf "$temporary_directory"' EXIT
   temporary_directory=$(CDPATH='' cd -- "$temporary_directory" && pwd)
   set -m
   become_temporary_server "$temporary_directory" >"$temporary_directory/paddock.log" 2>&1 &

@@ -120,7 +120,7 @@ final class TemporaryServerTest {
 
     @Test
     void aStartThatFailsNamesTheCauseAndLeavesNothing() throws Exception {
-        Process command = start("bash", "-c", "SERVER_JVMFLAGS=-XX:+Nonsense paddock server --temporary 2>&1");
+        Process command = start("bash", "-c", "PADDOCK_HEAP=Nonsense paddock server --temporary 2>&1");
 
         assertThat(outputOf(command)).contains("Nonsense").doesNotContain("connectString");
         assertThat(command.waitFor()).isOne();
