@@ -78,7 +78,7 @@ public final class Permissions {
     }
 
     /** Returns whether all clients may read a znode, or give themselves that permission. */
-    static boolean isReadableByEverybody(List<ACL> acl) {
+    public static boolean isReadableByEverybody(List<ACL> acl) {
         return isReadableWithoutLogin(acl.stream()
                 .filter(entry -> isEverybody(
                         entry.getId().getScheme() + ":" + entry.getId().getId()))

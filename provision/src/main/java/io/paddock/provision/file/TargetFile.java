@@ -10,6 +10,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Writes to a path that the user has named, so that only the user can read the result.
@@ -21,6 +25,10 @@ public final class TargetFile {
     private static final Path STANDARD_OUTPUT = Path.of("/dev/fd/1");
     /** Leaves room for the rest of a temporary name within 255 bytes. */
     private static final int PREFIX_CODE_POINTS_MAX = 50;
+
+    /** Java remembers each name that it deletes at the exit, so a process that runs for months must repeat its names. */
+    private static final String OF_THIS_PROCESS =
+            Long.toHexString(ThreadLocalRandom.current().nextLong());
 
     private TargetFile() {}
 
@@ -48,6 +56,38 @@ public final class TargetFile {
         } else {
             overwrite(file, contents);
         }
+    }
+
+    /**
+     * Gives a regular file these bytes and permissions in one step, or fails. Leaves a file alone that has both.
+     *
+     * @return whether its bytes have changed
+     */
+    public static boolean update(Path target, byte[] bytes, Set<PosixFilePermission> permissions) throws IOException {
+        Path file = withoutLinks(target);
+        boolean exists = Files.exists(file);
+        if (isDescriptor(file) || (exists && !Files.isRegularFile(file))) {
+            throw new IOException("it is not a regular file");
+        }
+        boolean isSame = exists
+                && Files.size(file) == bytes.length
+                && Files.isReadable(file)
+                && Arrays.equals(Files.readAllBytes(file), bytes);
+        if (isSame && Files.getPosixFilePermissions(file).equals(permissions)) {
+            return false;
+        }
+        // A hidden name, because services read all files of a directory.
+        Path unfinished = file.resolveSibling("." + prefix(file) + OF_THIS_PROCESS);
+        unfinished.toFile().deleteOnExit();
+        try {
+            OwnerOnlyFiles.create(unfinished, bytes);
+            OwnerOnlyFiles.force(unfinished);
+            Files.setPosixFilePermissions(unfinished, permissions);
+            Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(unfinished);
+        }
+        return !isSame;
     }
 
     /** In a read-only directory, nothing can be renamed. The old bytes still stay until the new ones are complete. */

@@ -22,11 +22,12 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Runs a program after changes, one run at a time, for {@code watch PATH -- PROGRAM}. For a single call, by the thread
- * that runs commands.
+ * Runs a program after changes, one run at a time, for {@code watch PATH -- PROGRAM}. With {@code --file}, it first
+ * updates the {@link WatchedFile}, and the program is optional. For a single call, by the thread that runs commands.
  *
  * <p>The program succeeds on the newest state, or the command fails. So a failed run stays due, and {@link WatchScan}
- * finds what events do not show: after each gap in the connection, and periodically.
+ * finds what events do not show: after each gap in the connection, and periodically. An update of the file reads all
+ * znodes anyway, and takes the place of that scan.
  */
 final class ProgramWatch {
     private static final long RETRY_MS = 1_000;
@@ -37,6 +38,8 @@ final class ProgramWatch {
     private final String root;
     private final List<String> program;
     private final long timeoutMs;
+    private final Optional<WatchedFile> file;
+    private final boolean isFollowing;
     private final WatchScan scan;
     private final PendingChange changes;
     private final Trouble rejection = new Trouble();
@@ -62,8 +65,10 @@ final class ProgramWatch {
         this.program = call.argumentsFrom(1);
         this.timeoutMs = call.number("--timeout", Long.MAX_VALUE);
         this.runsLeft = call.number("-n", Long.MAX_VALUE);
-        this.scan = new WatchScan(root, call.has("-f"), call.output());
-        this.changes = new PendingChange(scan::changed);
+        this.file = call.value("--file").map(name -> new WatchedFile(call, name));
+        this.isFollowing = call.has("-f") || file.isPresent();
+        this.scan = new WatchScan(root, isFollowing, call.output());
+        this.changes = new PendingChange(file.isPresent() ? _ -> {} : scan::changed);
     }
 
     /** Returns after the number of runs that the options name, and fails with the status of the last one. */
@@ -72,7 +77,7 @@ final class ProgramWatch {
             throw call.usage("--timeout must be above 0");
         }
         // The first change may come months later.
-        if (!ProgramRun.isRunnable(program.get(0))) {
+        if (!program.isEmpty() && !ProgramRun.isRunnable(program.get(0))) {
             throw ShellFailure.refused("Cannot run '" + program.get(0) + "': no such executable file");
         }
         try {
@@ -99,7 +104,7 @@ final class ProgramWatch {
                 return;
             }
             change = changes.take(Math.min(untilCheckNanos, untilRepeatNanos));
-            if (change.isPresent()) {
+            if (change.isPresent() && needsRun(change.get())) {
                 Change next = change.get();
                 runFor(failed.map(last -> last.change.then(next)).orElse(next));
                 runsLeft--;
@@ -116,6 +121,18 @@ final class ProgramWatch {
             awaitServers(failure);
         }
         change.ifPresent(changes::add);
+    }
+
+    /** Updates the file, if there is one. Returns false if its text has stayed the same. */
+    private boolean needsRun(Change change) throws KeeperException, InterruptedException {
+        if (file.isEmpty()) {
+            return true;
+        }
+        WatchedFile.Outcome outcome = file.get().update(call.session().zooKeeperOfAnySession());
+        if (outcome == WatchedFile.Outcome.UNSTEADY) {
+            changes.add(change);
+        }
+        return outcome == WatchedFile.Outcome.CHANGED;
     }
 
     private void scheduleRepeat(Change change) {
@@ -164,7 +181,6 @@ final class ProgramWatch {
     private void check() throws KeeperException, InterruptedException {
         ZooKeeper zooKeeper = call.session().zooKeeperOfAnySession();
         long connection = changes.connection();
-        boolean isFollowing = call.has("-f");
         Gap gap = changes.hasGap() ? Gap.CONNECTION : Gap.NONE;
         if (!client.equals(Optional.of(zooKeeper))) {
             gap = Gap.SESSION;
@@ -176,11 +192,15 @@ final class ProgramWatch {
                     root, changes, isFollowing ? AddWatchMode.PERSISTENT_RECURSIVE : AddWatchMode.PERSISTENT);
             watching = Optional.of(zooKeeper);
         }
-        boolean hasMissed = scan.findsMissedChange(zooKeeper, gap);
+        boolean hasMissed =
+                file.isPresent() ? gap != Gap.NONE || file.get().isCheckDue() : scan.findsMissedChange(zooKeeper, gap);
         client = Optional.of(zooKeeper);
         changes.closeGap(connection);
         // The outage may be the reason why the last run has failed.
-        if (hasBegun ? hasMissed || (gap != Gap.NONE && failed.isPresent()) : call.has("--initial")) {
+        boolean isRetried = gap != Gap.NONE && failed.isPresent();
+        // An earlier watch may have ended between its file and its program.
+        boolean runsAtStart = call.has("--initial") || file.isPresent();
+        if (hasBegun ? hasMissed || isRetried : runsAtStart) {
             changes.add(new Change(PendingChange.SUBTREE, root));
         }
         if (!hasBegun) {
@@ -196,6 +216,13 @@ final class ProgramWatch {
 
     private void runFor(Change change) throws KeeperException, InterruptedException {
         Map<String, String> variables = new HashMap<>(call.session().variables());
+        if (file.isPresent()) {
+            variables.put("PADDOCK_EVENT", PendingChange.SUBTREE);
+            variables.put("PADDOCK_PATH", root);
+            variables.put("PADDOCK_FILE", file.get().path().toString());
+            lastStatus = program.isEmpty() ? 0 : execute(variables, file.get().bytes());
+            return;
+        }
         byte[] data = new byte[0];
         // The event must fit the data, which is newer.
         String event = change.event().equals("deleted") ? "created" : change.event();

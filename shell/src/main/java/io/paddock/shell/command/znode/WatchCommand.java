@@ -18,7 +18,7 @@ import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Prints changes, or runs a program after them, until it is stopped. */
+/** Prints changes, or updates a file and runs a program after them, until it is stopped. */
 public final class WatchCommand implements ShellCommand {
     @Override
     public Syntax syntax() {
@@ -27,7 +27,17 @@ public final class WatchCommand implements ShellCommand {
                 .value("count", "exit after this many changes, or runs of the program without their repetitions", "-n")
                 .flag("run the program once at the start too", "--initial")
                 .value("ms", "stop a run of the program after this time", "--timeout")
-                .argument(Syntax.PATH, "the znode, which need not exist yet")
+                .value(
+                        "file",
+                        "keep this file equal to the subtree, and run the program when its text changes",
+                        "--file")
+                .value("format", "json, yaml, properties or env (default: by the file's name)", "--format")
+                .choices("format", List.of("json", "yaml", "properties", "env"))
+                .value(
+                        "mode",
+                        "the file's permissions (default: 644 if everybody may read the data, else 600)",
+                        "--mode")
+                .argument(Syntax.PATH, "the znode, which need not exist yet unless --file is given")
                 .program(
                         "after --, a program to run after each change, with PADDOCK_EVENT, PADDOCK_PATH and the data on its standard input")
                 .status(ExitStatus.REFUSED, "the program cannot start, or with -n its last run has exceeded --timeout")
@@ -35,15 +45,21 @@ public final class WatchCommand implements ShellCommand {
                 .statusOfProgram("with -n: the status of the last run of the program")
                 .example("watch /app/config", "exits after the next change")
                 .example("watch -f /app", "prints a line for each change")
-                .example("watch -f /app -- ./reload.sh", "one run at a time, until it is stopped");
+                .example("watch -f /app -- ./reload.sh", "one run at a time, until it is stopped")
+                .example("watch --file app.json /app -- ./reload.sh", "replaces the file, and then runs the program")
+                .example("watch --file app.env -n 1 /app", "writes the file once");
     }
 
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
-        if (call.count() > 1) {
-            new ProgramWatch(call).run();
-        } else if (call.has("--initial") || call.has("--timeout")) {
+        if (!call.has("--file") && (call.has("--format") || call.has("--mode"))) {
+            throw call.usage("--format and --mode need --file");
+        }
+        if (call.count() == 1 && (call.has("--initial") || call.has("--timeout"))) {
             throw call.usage("--initial and --timeout need -- and a program");
+        }
+        if (call.count() > 1 || call.has("--file")) {
+            new ProgramWatch(call).run();
         } else {
             printChanges(call);
         }

@@ -56,19 +56,46 @@ final class TemporaryServerTest {
     @CsvSource({"python, /usr/bin/python3", "bash, bash"})
     void theRecipesOfTheManualWriteAndLeaveNothing(String language, String program) throws Exception {
         Clients.require("kazoo", List.of("/usr/bin/python3", "-c", "import kazoo"));
-        String recipe = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(ROOT.resolve("docs/learn/testing.md")))
-                .results()
-                .findFirst()
-                .orElseThrow()
-                .group(1);
+        String recipe = recipes(language, "docs/learn/testing.md").getFirst();
 
         Process test = start(program, "-c", recipe);
 
         assertThat(outputOf(test)).contains("/n-0000000000");
         assertThat(test.waitFor()).isZero();
-        assertThat(recipe.lines()).hasSizeLessThanOrEqualTo(15);
         awaitEmpty();
+    }
+
+    /** One temporary server serves both recipes. The program of the first ends its watch. */
+    @Test
+    void theRecipesForWatchedFilesWork() throws Exception {
+        List<String> recipes = recipes("bash", "docs/operate/reload.md");
+        Path systemctl = Files.writeString(
+                directory.resolve("systemctl"), "#!/bin/sh\necho \"$*: $(cat shop.json)\" >reloaded; kill $PPID\n");
+        assertThat(systemctl.toFile().setExecutable(true)).isTrue();
+        String script = """
+                cd; PATH=$HOME:$PATH
+                exec 3< <(exec paddock server --temporary)
+                export PADDOCK_SERVERS=$(head -n 1 <&3 | cut -d '"' -f 4)
+                paddock shell --connect-timeout 120000 put -p /shop/config/db/host db1 >&2
+                """;
+
+        Process test = start("bash", "-c", script + String.join("", recipes).replace("/etc/shop/", ""));
+
+        assertThat(outputOf(test)).isEqualTo("db1\n");
+        assertThat(directory.resolve("reloaded"))
+                .content()
+                .isEqualToIgnoringWhitespace("reload shop: {\"db\": {\"host\": \"db1\"}}");
+        awaitEmpty();
+    }
+
+    private static List<String> recipes(String language, String page) throws IOException {
+        List<String> recipes = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(ROOT.resolve(page)))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+        assertThat(recipes).isNotEmpty().allMatch(recipe -> recipe.lines().count() <= 15);
+        return recipes;
     }
 
     @Test
@@ -97,8 +124,8 @@ final class TemporaryServerTest {
     @ParameterizedTest
     @ValueSource(strings = {"$$", "$!", "-$$"})
     void aKillOfTheParentTheCommandOrTheirGroupLeavesNothing(String victim) throws Exception {
-        Process parent = start(
-                "setsid", "bash", "-c", "paddock server --temporary & read -r; kill -9 -- " + victim + "; wait");
+        Process parent =
+                start("setsid", "bash", "-c", "paddock server --temporary & read -r; kill -9 -- " + victim + "; wait");
         assertThat(parent.inputReader(StandardCharsets.UTF_8).readLine()).contains("connectString");
         List<ProcessHandle> servers = serversBelow(parent);
 
@@ -140,13 +167,20 @@ final class TemporaryServerTest {
                 new ProcessBuilder(words).directory(temporary.toFile()).redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment()
                 .putAll(Map.of(
-                        "PATH", ROOT.resolve("bin") + ":" + System.getenv("PATH"),
-                        "JAVA_HOME", System.getProperty("java.home"),
-                        "HOME", directory.toString(),
-                        "TMPDIR", temporary.toString(),
-                        "PADDOCK_HEAP", "128m",
-                        "PADDOCK_TRAINING_DELAY", "never",
-                        "SERVER_JVMFLAGS", "-XX:TieredStopAtLevel=1"));
+                        "PATH",
+                        ROOT.resolve("bin") + ":" + System.getenv("PATH"),
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "HOME",
+                        directory.toString(),
+                        "TMPDIR",
+                        temporary.toString(),
+                        "PADDOCK_HEAP",
+                        "128m",
+                        "PADDOCK_TRAINING_DELAY",
+                        "never",
+                        "SERVER_JVMFLAGS",
+                        "-XX:TieredStopAtLevel=1"));
         started.add(builder.start());
         return started.getLast();
     }
