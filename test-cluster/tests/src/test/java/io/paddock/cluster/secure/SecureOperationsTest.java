@@ -112,7 +112,8 @@ final class SecureOperationsTest {
     @Test
     void theOperatorFreesAStuckLock() throws Exception {
         desk().run("setsid " + SHOP + "lock /shop/stuck -- sleep 3600 >holder.log 2>&1 &");
-        String holder = desk().await(OPERATOR + "locks /shop/stuck", "0x").replaceFirst("(?s).*?(0x\\p{XDigit}+).*", "$1");
+        String holder =
+                desk().await(OPERATOR + "locks /shop/stuck", "0x").replaceFirst("(?s).*?(0x\\p{XDigit}+).*", "$1");
 
         assertThat(desk().run(OPERATOR + "sessions " + holder)).contains("x509:CN=shop");
         desk().run(OPERATOR + "expire-session " + holder);
