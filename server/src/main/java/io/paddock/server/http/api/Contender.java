@@ -10,6 +10,7 @@ import io.paddock.server.request.state.ChangeWaiters.Subject;
 import io.paddock.server.request.wire.Call;
 import io.paddock.server.request.wire.ClientStat;
 import io.paddock.server.request.wire.Reply;
+import io.paddock.server.storage.changes.Cursor;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeOwner;
 import io.paddock.tree.ZnodeStat;
@@ -100,6 +101,10 @@ final class Contender {
                 .orElseThrow(
                         () -> Failure.badRequest("set the parameter fence to the token with which you got the lock"));
         Contender contender = new Contender(exchange);
+        if (exchange.now().isBefore(Cursor.after(fence))) {
+            // This server has not applied the creation of the place, and would take it for released.
+            exchange.call(new Call.Sync(Bytes.EMPTY));
+        }
         contender.makeRoomForQueue();
         Optional<Place> place = contender.find();
         if (place.isPresent()) {

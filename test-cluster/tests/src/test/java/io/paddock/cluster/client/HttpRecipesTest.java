@@ -11,18 +11,28 @@ import io.paddock.cluster.time.Deadline;
 import io.paddock.shell.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -42,6 +52,7 @@ final class HttpRecipesTest {
     private static final String SEED = Long.toString(Long.getLong("paddock.seed", 1));
     private static final int KILLS = 2;
     private static final int ROUNDS = 3;
+    private static final int STALE_ROUNDS = 10;
     private static final List<Integer> PORTS = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
 
     private static LocalEnsemble ensemble;
@@ -102,7 +113,10 @@ final class HttpRecipesTest {
         } finally {
             isOver.set(true);
             for (Process contender : contenders.values()) {
+                // The shell's program would create the journal again while the directory is deleted.
+                List<ProcessHandle> programs = contender.descendants().toList();
                 contender.destroyForcibly().waitFor();
+                programs.forEach(ProcessHandle::destroyForcibly);
             }
         }
 
@@ -229,6 +243,61 @@ final class HttpRecipesTest {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    /** The follower still has a connection of the lease, and has not applied the entries that moved it and took the lock. */
+    @Test
+    void aFollowerThatIsBehindConfirmsNoReleaseInVain() throws Exception {
+        ensemble.awaitServing();
+        ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
+        ServerProcess follower = ensemble.server(leader.id() % PORTS.size() + 1);
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            for (int round = 0; round < STALE_ROUNDS; round++) {
+                String lock = "locks/stale" + round;
+                String lease = field(call(client, request(follower, "POST", "leases?timeout=120000", "")), "lease");
+                String release;
+                CompletableFuture<HttpResponse<String>> early;
+                follower.pause();
+                try {
+                    release = lock + "?fence=" + field(call(client, request(leader, "PUT", lock, lease)), "fence");
+                    early = client.sendAsync(request(follower, "DELETE", release, lease), BodyHandlers.ofString());
+                } finally {
+                    follower.resume();
+                }
+                if (early.get().statusCode() != 204) {
+                    call(client, request(follower, "DELETE", release, lease));
+                }
+
+                String queue = "znodes/stale" + round + "?children=names&linearizable=true";
+                assertThat(call(client, request(leader, "GET", queue, ""))).doesNotContain("-lock-");
+            }
+        }
+    }
+
+    private static HttpRequest request(ServerProcess server, String method, String path, String lease) {
+        String login = Base64.getEncoder().encodeToString("me:secret".getBytes(StandardCharsets.UTF_8));
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + PORTS.get(server.id() - 1) + "/v1/" + path))
+                .method(method, BodyPublishers.noBody())
+                .timeout(TIMEOUT)
+                .header("Authorization", "Basic " + login);
+        return (lease.isEmpty() ? request : request.header("Paddock-Lease", lease)).build();
+    }
+
+    /** Repeats a request after status 503, as the manual demands. */
+    private static String call(HttpClient client, HttpRequest request) throws InterruptedException {
+        List<HttpResponse<String>> replies = new ArrayList<>();
+        Deadline.in(TIMEOUT).await("a reply to " + request, () -> {
+            replies.add(client.sendAsync(request, BodyHandlers.ofString()).join());
+            return replies.getLast().statusCode() != 503;
+        });
+        return replies.getLast().body();
+    }
+
+    private static String field(String json, String name) {
+        Matcher value = Pattern.compile('"' + name + "\" : \"(.*)\"").matcher(json);
+        assertThat(value.find()).as(json).isTrue();
+        return value.group(1);
     }
 
     @Test
