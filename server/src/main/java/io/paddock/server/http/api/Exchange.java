@@ -429,10 +429,13 @@ final class Exchange implements AutoCloseable {
 
     /** Returns the stat of a znode with its kind, regardless of its ACL, or nothing if it does not exist or the access rules hide it. */
     Optional<ZnodeStat> storedStat(String path) {
+        return seesStatOf(path) ? server.permissions().stat(path) : Optional.empty();
+    }
+
+    /** Returns whether the access rules let the caller know whether a znode exists. */
+    boolean seesStatOf(String path) {
         ClientAccess access = server.gate().access().rules().of(identities.orElseThrow());
-        return access.isEnforced() && !access.seesStatOf(path)
-                ? Optional.empty()
-                : server.permissions().stat(path);
+        return !access.isEnforced() || access.seesStatOf(path);
     }
 
     /** Returns the recorded changes. */

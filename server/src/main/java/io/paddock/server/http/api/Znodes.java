@@ -104,8 +104,10 @@ final class Znodes {
             Reply reply = exchange.call(set(exchange, path, match.get().versionFor(exchange, path)));
             return changed(path, reply.stat());
         }
-        // If this server is behind, the outcome of the first write corrects it.
-        boolean isMissing = exchange.server().permissions().stat(path).isEmpty();
+        // If this server is behind, the outcome of the first write corrects it. A hidden znode gets the same errors
+        // whether it exists or not.
+        boolean isMissing =
+                exchange.seesStatOf(path) && exchange.storedStat(path).isEmpty();
         for (int attempt = 1; ; attempt++, isMissing = !isMissing) {
             if (!isMissing) {
                 checkExisting(exchange, path);

@@ -151,6 +151,26 @@ class WaitingReadTest {
     }
 
     @Test
+    void aPutDoesNotRevealWhetherAHiddenZnodeExists() throws Exception {
+        write("PUT /hidden?parents=true");
+        HttpResponse<String> added = server.send("POST /tenants/prober", "{}");
+        String login =
+                "prober:" + Contract.JSON.readTree(added.body()).get("password").asString();
+
+        for (String query : List.of("", "?parents=true", "?container=true")) {
+            for (String[] headers : List.of(new String[0], new String[] {"Paddock-Acl", "auth::r"})) {
+                HttpResponse<String> existing =
+                        server.sendAs(login, "PUT /znodes" + root + "/hidden" + query, new byte[0], headers);
+                HttpResponse<String> missing =
+                        server.sendAs(login, "PUT /znodes" + root + "/missing" + query, new byte[0], headers);
+
+                assertThat(existing.statusCode()).isIn(403, 409);
+                assertThat(missing.body()).isEqualTo(existing.body());
+            }
+        }
+    }
+
+    @Test
     void aClientThatClosesItsSideEndsItsWait() throws Exception {
         SocketChannel connection = server.open("GET /znodes" + root + "?" + LONG);
 
@@ -200,7 +220,10 @@ class WaitingReadTest {
                             .isTrue();
                 }
             } finally {
+                // An orphaned curl would write its file while the directory is deleted.
+                List<ProcessHandle> children = loop.descendants().toList();
                 loop.destroyForcibly().waitFor();
+                children.forEach(ProcessHandle::destroyForcibly);
             }
         }
     }
