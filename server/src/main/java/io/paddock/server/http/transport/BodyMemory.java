@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.util.ReferenceCountUtil;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -59,6 +60,12 @@ final class BodyMemory extends ChannelDuplexHandler {
     public void channelInactive(ChannelHandlerContext context) {
         release();
         context.fireChannelInactive();
+    }
+
+    /** Counts the body of a request that outlives its connection. Any thread may complete {@code answered}. */
+    void keep(int bytes, CompletableFuture<Void> answered) {
+        all.addAndGet(bytes);
+        answered.thenRun(() -> all.addAndGet(-bytes));
     }
 
     private void release() {

@@ -68,6 +68,7 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
     private static final InetSocketAddress NOWHERE = new InetSocketAddress(0);
 
     private final HttpService service;
+    private final BodyMemory bodies;
     private final AtomicLong unsentBytes;
     private boolean isAnswering;
     /** Whether the connection can deliver no further requests. */
@@ -76,9 +77,13 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
     /** That of the current request. */
     private CompletableFuture<Void> departure = new CompletableFuture<>();
 
+    private CompletableFuture<Void> answered = CompletableFuture.completedFuture(null);
+    private int bodyBytes;
+
     /** @param unsentBytes shared by all connections */
-    HttpConversation(HttpService service, AtomicLong unsentBytes) {
+    HttpConversation(HttpService service, BodyMemory bodies, AtomicLong unsentBytes) {
         this.service = service;
+        this.bodies = bodies;
         this.unsentBytes = unsentBytes;
     }
 
@@ -104,8 +109,12 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
             return;
         }
         ReplyForm form = ReplyForm.of(request);
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        answered = done;
+        bodyBytes = whole.body().length;
         try {
             service.answer(whole, reply -> {
+                done.complete(null);
                 if (reply.stream().isPresent()) {
                     context.executor().execute(() -> HttpStream.begin(context, reply, form));
                 } else {
@@ -221,6 +230,7 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
+        bodies.keep(bodyBytes, answered);
         departure.complete(null);
         context.fireChannelInactive();
     }

@@ -118,7 +118,7 @@ public final class HttpListener implements AutoCloseable {
                 .addLast(new BodyAggregator(service.limits()))
                 // Process pipelined requests one after the other.
                 .addLast(new FlowControlHandler())
-                .addLast(new HttpConversation(service, unsentBytes));
+                .addLast(new HttpConversation(service, bodies, unsentBytes));
     }
 
     /** Returns the address, with the actual port if 0 was requested. */

@@ -83,6 +83,18 @@ class HttpConversationTest {
         assertThat(client.isOpen()).isFalse();
     }
 
+    @Test
+    void theBodyOfAnAbandonedRequestCountsUntilItIsAnswered() {
+        Client client = new Client();
+        client.send("GET / HTTP/1.1\r\nContent-Length: 4\r\n\r\nbody");
+
+        var _ = client.close();
+        assertThat(bodyBytes).hasValue(4);
+
+        client.making.remove().run();
+        assertThat(bodyBytes).hasValue(0);
+    }
+
     /** A client whose clock only the test advances. */
     private final class Client extends EmbeddedChannel {
         private final Queue<Runnable> making = new ArrayDeque<>();
@@ -121,6 +133,7 @@ class HttpConversationTest {
                         Runnable::run,
                         (asked, parameters) ->
                                 new Page(200, "text/plain", "a".repeat(asked.equals("/long") ? 1 << 20 : 1))),
+                new BodyMemory(bodyBytes),
                 unsentBytes));
         channel.writeInbound(new DefaultFullHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, path));
         FullHttpResponse response = channel.readOutbound();
