@@ -10,6 +10,7 @@ import io.paddock.outcome.Change;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.outcome.Result;
+import io.paddock.path.ZnodePath;
 import io.paddock.server.storage.changes.TreeChange.Kind;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeStat;
@@ -26,7 +27,8 @@ final class DecidedChanges {
     private record Written(ZnodeStat stat, Bytes data) {}
 
     /**
-     * Returns the changes of an entry in their order.
+     * Returns the changes of an entry in their order. It leaves out the stored access rules, as listings do: they have
+     * the hashes of passwords, and their ACL does not protect them with {@code skipACL}.
      *
      * @param timeMs the time in the log after the entry
      */
@@ -40,6 +42,7 @@ final class DecidedChanges {
                 }
             }
         }
+        found.removeIf(change -> ZnodePath.isWithin(change.path(), ZnodePath.RULES));
         return found;
     }
 

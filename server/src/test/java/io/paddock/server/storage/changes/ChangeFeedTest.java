@@ -15,6 +15,8 @@ import io.paddock.outcome.Change;
 import io.paddock.outcome.ErrorCode;
 import io.paddock.outcome.Outcome;
 import io.paddock.outcome.Result;
+import io.paddock.path.ZnodePath;
+import io.paddock.server.security.auth.AccessPolicy;
 import io.paddock.server.storage.changes.ChangeFeed.Subscription;
 import io.paddock.session.Owner;
 import io.paddock.store.Position;
@@ -205,6 +207,18 @@ class ChangeFeedTest {
 
         assertThat(first.received()).containsExactly("LOST");
         second.awaitAll();
+    }
+
+    @Test
+    void noReaderReceivesTheStoredAccessRules() throws InterruptedException {
+        Client client = new Client("/", List.of(AccessPolicy.UNCHECKED), Cursor.after(0), false);
+
+        set(ZnodePath.child(ZnodePath.RULES, "tenant-shop"), MINE, 1);
+        set("/a", MINE, 1);
+
+        Deadline.in(TIMEOUT)
+                .await("an event has arrived", () -> !client.received().isEmpty());
+        assertThat(client.received()).containsExactly(Cursor.after(2) + " /a");
     }
 
     @Test
