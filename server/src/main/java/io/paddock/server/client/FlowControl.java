@@ -9,7 +9,6 @@ import io.paddock.server.request.wire.Call;
 import io.paddock.server.security.rules.AccessRules;
 import io.paddock.server.security.rules.Tenant;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /** Decides when a connection reads from its socket, and when it pauses. Owned by the event loop of the connection. */
 final class FlowControl {
@@ -29,16 +28,13 @@ final class FlowControl {
 
     private static final int BACKLOG_BYTES_MAX = 16 << 20;
 
-    /** A busy connection has thousands of turns in a second, and reports only a few of them. */
-    private static final long BACKLOG_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
     private final ClientGate gate;
     private final RequestPipeline pipeline;
     private final ConnectionTasks tasks;
     private final Channel channel;
     private final Runnable afterPause;
+    private final Backlog backlog = new Backlog(System.nanoTime());
 
-    private long backlogNanos = System.nanoTime() - BACKLOG_STEP_NANOS;
     private double owedMs;
     private boolean isPaused;
     private boolean isLimited;
@@ -110,7 +106,7 @@ final class FlowControl {
         if (pauseMs > 0) {
             owedMs = 0;
             gate.statistics().count(Counter.WRITERS_DELAYED);
-            noteFlood(Flood.Cause.WRITES);
+            noteFlood(Flood.Cause.WRITES, System.nanoTime());
             pause(pauseMs);
         }
     }
@@ -118,20 +114,19 @@ final class FlowControl {
     /** Notes that a turn has ended before the client's requests were answered. A limit causes that by itself. */
     void noteBacklog() {
         long nowNanos = System.nanoTime();
-        if (!isLimited && nowNanos - backlogNanos >= BACKLOG_STEP_NANOS) {
-            backlogNanos = nowNanos;
-            noteFlood(Flood.Cause.REQUESTS);
+        if (!isLimited && backlog.note(nowNanos)) {
+            noteFlood(Flood.Cause.REQUESTS, nowNanos);
         }
     }
 
-    private void noteFlood(Flood.Cause cause) {
+    private void noteFlood(Flood.Cause cause, long nowNanos) {
         AccessRules rules = gate.access().rules().current().rules();
         String tenant = pipeline.identities().stream()
                 .flatMap(identity -> rules.tenantOf(identity).stream())
                 .map(Tenant::name)
                 .findFirst()
                 .orElse("");
-        gate.statistics().floods().note(new Flood(cause, tenant), System.nanoTime());
+        gate.statistics().floods().note(new Flood(cause, tenant), nowNanos);
     }
 
     /** Pauses, unless the connection is paused already. */

@@ -10,7 +10,7 @@ public record Flood(Cause cause, String tenant) {
     public enum Cause {
         /** The store could not follow the writes. That is only so after a long flood, so one pause proves it. */
         WRITES(1),
-        /** A connection had more requests than one turn answers. So has an application that fills its cache, briefly. */
+        /** For a second, a connection had more requests than a turn answers. So has an application that fills its cache, briefly. */
         REQUESTS(10),
         /** A tenant has used up its rate. */
         RATE(10);
