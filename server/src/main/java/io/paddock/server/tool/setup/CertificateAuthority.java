@@ -7,9 +7,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -18,9 +16,6 @@ import java.util.stream.Collectors;
 record CertificateAuthority(CertifiedKey own, Keytool keytool) {
     private static final int OWN_DAYS = 20 * 365;
     private static final int ID_LENGTH = 8;
-
-    /** The type of an alternative name that is an IP address, in RFC 5280. */
-    private static final Integer IP_ADDRESS = 7;
 
     /** Its name has a random part, so that a trust store or a browser can tell the CAs of two ensembles apart. */
     static CertificateAuthority create(String kind, Keytool keytool)
@@ -47,10 +42,7 @@ record CertificateAuthority(CertifiedKey own, Keytool keytool) {
     /** Returns a new key, whose certificate has the subject and the hosts of an earlier one. */
     CertifiedKey renew(X509Certificate earlier, int days)
             throws IOException, GeneralSecurityException, InterruptedException, ConfigException {
-        Collection<List<?>> names = Objects.requireNonNullElse(earlier.getSubjectAlternativeNames(), List.of());
-        List<Host> hosts = names.stream()
-                .map(name -> new Host(String.valueOf(name.get(1)), IP_ADDRESS.equals(name.get(0))))
-                .toList();
+        List<Host> hosts = Host.namedBy(earlier);
         String subject = earlier.getSubjectX500Principal().getName();
         return hosts.isEmpty() ? issueForClient(subject, days) : issueForServer(subject, hosts, days);
     }

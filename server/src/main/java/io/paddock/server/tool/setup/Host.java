@@ -2,7 +2,12 @@ package io.paddock.server.tool.setup;
 
 import io.paddock.server.config.ConfigException;
 import java.net.InetAddress;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -16,6 +21,9 @@ record Host(String name, boolean isAddress) {
     private static final Pattern ADDRESS =
             Pattern.compile("\\d+(?:\\.\\d+){3}|[\\[\\]0-9a-f.]*(?::[\\[\\]0-9a-f.]*){2,}");
     private static final int NAME_LENGTH_MAX = 253;
+
+    /** The type of an alternative name that is an IP address, in RFC 5280. */
+    private static final Integer IP_ADDRESS = 7;
 
     /** Parses a word of the command line, without a look-up: the name may exist only in the servers' network. */
     static Host parse(String word) throws ConfigException {
@@ -34,6 +42,14 @@ record Host(String name, boolean isAddress) {
         }
         throw new ConfigException("'" + word + "' is not a host: give each name or IP address as a word of its own,"
                 + " without a port, such as zk1.example.org.");
+    }
+
+    /** Returns the alternative names of a certificate. */
+    static List<Host> namedBy(X509Certificate certificate) throws CertificateParsingException {
+        Collection<List<?>> names = Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
+        return names.stream()
+                .map(name -> new Host(String.valueOf(name.get(1)), IP_ADDRESS.equals(name.get(0))))
+                .toList();
     }
 
     /** Returns whether every machine takes this host for itself. */

@@ -111,9 +111,11 @@ public final class InitCommand {
             throw new ConfigException(
                     setup.root() + " has the directory of no listed server: copy one back from its host.");
         }
+        List<Host> names = namesOf(host, aliases());
+        names.addAll(sharedAliases(others, before));
         try (NewDirectory directory = new NewDirectory(setup.server(host), "Delete it if that server does not run.")) {
             ServerFiles files = new ServerFiles(setup, directory.path());
-            files.create(id, namesOf(host, aliases()), others.getFirst().template(), arguments.days());
+            files.create(id, names, others.getFirst().template(), arguments.days());
             files.list(members);
             directory.complete();
         }
@@ -128,6 +130,17 @@ public final class InitCommand {
                 2. Copy %s over the servers.cfg of every other server. They need no restart.
                 3. Add the new host to the connect strings and profiles of your clients, and to Prometheus.\
                 """.formatted(setup.server(host), id, members.addresses(Members.CLIENT_PORT), list));
+    }
+
+    /** Returns the names that all these servers have, such as that of a load balancer, which leads to a further one too. */
+    private static List<Host> sharedAliases(List<ServerFiles> servers, Members members)
+            throws IOException, GeneralSecurityException {
+        List<Host> shared = new ArrayList<>(servers.getFirst().names());
+        for (ServerFiles server : servers) {
+            shared.retainAll(server.names());
+        }
+        shared.removeAll(members.hosts().values());
+        return shared;
     }
 
     private List<Host> aliases() throws ConfigException {

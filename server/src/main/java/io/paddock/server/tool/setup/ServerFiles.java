@@ -78,6 +78,11 @@ record ServerFiles(Setup setup, Path directory) {
         write("local.profile", LOCAL_PROFILE);
     }
 
+    /** Returns the names in its certificate. */
+    List<Host> names() throws IOException, GeneralSecurityException {
+        return Host.namedBy(certified(KEY).certificate());
+    }
+
     boolean exist() {
         return Files.isDirectory(directory);
     }

@@ -85,7 +85,7 @@ final class SetupTest {
         X509Certificate before = CertifiedKey.read(first.resolve("server.pem")).certificate();
         Files.writeString(first.resolve("zoo.cfg"), Files.readString(first.resolve("zoo.cfg")) + "maxClientCnxns=7\n");
 
-        run("init --add fd00::2");
+        run("init --add fd00::2 --aliases own.example.org");
         run("init --add 10.0.0.3");
         run("cert issue shop");
         run("cert renew zk1.example.org shop --days 400");
@@ -99,6 +99,11 @@ final class SetupTest {
         assertThat(root().resolve("servers/fd00-0-0-0-0-0-0-2/zoo.cfg"))
                 .content()
                 .contains("\npaddock.serverId=2\n", "\nmaxClientCnxns=7\n");
+        assertThat(CertifiedKey.read(root().resolve("servers/10.0.0.3/server.pem"))
+                        .certificate()
+                        .getSubjectAlternativeNames())
+                .extracting(name -> String.valueOf(name.get(1)))
+                .containsExactly("10.0.0.3", "zk.example.org", "localhost", "127.0.0.1");
         assertServerAccepts(first);
         assertFormsAgree(root().resolve("clients/shop"));
         assertKeysArePrivate();
