@@ -173,7 +173,9 @@ final class PipelinedRead {
                 return;
             }
             Detail detail = wanted.detail();
-            boolean lists = listsAtOnce && (watcherOrNull != null || depth < wanted.depthMax());
+            // The features hide the stat of a stored znode at their path, so only a listing shows its children.
+            boolean isFeatures = isListing && path.equals(ServerExtension.FEATURES);
+            boolean lists = (listsAtOnce || isFeatures) && (watcherOrNull != null || depth < wanted.depthMax());
             // The permission to change an ACL suffices for getACL, so another request must show that the znode is
             // readable.
             boolean needsStat = !detail.hasData() && !lists;
