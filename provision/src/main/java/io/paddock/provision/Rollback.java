@@ -81,7 +81,7 @@ public final class Rollback {
         // The marker keeps the root.
         boolean keepsRoot = isOwned && (wasMarked || marker.isPresent());
         List<Undo> undone = entries.stream()
-                .filter(undo -> undo.step() <= written && !(keepsRoot && isCreationOfRoot(undo)))
+                .filter(undo -> wasWritten(undo, written, actual) && !(keepsRoot && isCreationOfRoot(undo)))
                 .toList();
         List<PlanStep> changes = changes(undone, actual, planner);
         if (!journal.isComplete() && changes.stream().anyMatch(step -> isDeletion(step, root))) {
@@ -119,9 +119,15 @@ public final class Rollback {
         return new Planned(owner, plan, isMarking);
     }
 
-    /** Decides by the znodes whether the transaction without a reply was applied, which it was wholly or not at all. Any
-     * part of a group of ACLs may have been applied, so the group counts as written if one of them was.
-     */
+    /** Any part of a group of ACLs may have been applied, so each ACL speaks for itself. */
+    private boolean wasWritten(Undo undo, int writtenSteps, Map<String, FetchedZnode> actual) {
+        if (undo.kind() == PlanStep.Kind.SET_ACL && isUnanswered(undo.step())) {
+            return undo.isAsWritten(actual.get(undo.path()), true);
+        }
+        return undo.step() <= writtenSteps;
+    }
+
+    /** Decides by the znodes whether the transaction without a reply was applied. It was so wholly or not at all. */
     private int writtenSteps(Scope scope, Map<String, FetchedZnode> actual) {
         int votes = 0;
         if (isUnanswered(recordStep())) {
@@ -135,7 +141,7 @@ public final class Rollback {
         }
         for (Undo undo : entries) {
             FetchedZnode now = actual.get(undo.path());
-            if (!isUnanswered(undo.step()) || (undo.kind() == PlanStep.Kind.SET_ACL && undo.isUndone(now))) {
+            if (!isUnanswered(undo.step()) || undo.kind() == PlanStep.Kind.SET_ACL) {
                 continue;
             }
             if (undo.isUntouched(now)) {

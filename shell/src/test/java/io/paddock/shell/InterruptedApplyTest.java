@@ -189,6 +189,29 @@ class InterruptedApplyTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"cdrwa, ''", "ra, ''", "ra, --force"})
+    void aRollbackUndoesTheAclsAroundAFailedOneAndLeavesThatOne(
+            String permissions, String option, ServerUnderTest.Server server) throws Exception {
+        emptyTree(server).close();
+        String values = "a: {%1$s}\nb: {%1$s}\nc: {%1$s}\n";
+        String hotfix = "setAcl /app/b world:anyone:" + permissions;
+        run(0, "apply", file(values.formatted("")), "--root", "/app", "--yes", "--no-backup");
+        run(0, "-c", "cp -r /app /expected; " + hotfix.replace("/app", "/expected"));
+        Path backup = directory.resolve("backup.json");
+        relay.beforeEachWrite(() -> !Files.exists(backup)
+                || requests.incrementAndGet() != 1
+                || new ShellUnderTest(Map.of())
+                        .run("-s", server.address() + chroot, "-c", hotfix)
+                        .equals(ExitStatus.DONE));
+        String apply = "apply " + file(values.formatted(OTHER_ACL)) + " --root /app --yes --backup " + backup;
+
+        assertThat(run(1, "-c", apply)).contains("/app/b was changed by somebody else", "and perhaps the next 3");
+        run(0, "-c", "rollback " + backup + " --yes --no-backup " + option);
+
+        run(0, "diff", "/app", "/expected");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"set /app/e hotfix", "set /app/e 2", "delete /app/z", "create /app/n 2"})
     void aForcedRollbackLeavesTheZnodesThatTheApplyNeverWrote(String hotfix, ServerUnderTest.Server server)
             throws Exception {
