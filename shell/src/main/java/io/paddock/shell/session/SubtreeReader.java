@@ -55,7 +55,10 @@ public final class SubtreeReader implements Tree.Reader {
         return watching(((SizeCheckingClient) zooKeeper).watcher());
     }
 
-    /** Returns a reader that asks for each znode, which is cheaper if most of a subtree is unwanted. */
+    /**
+     * Returns a reader that asks for each znode, which is cheaper if most of a subtree is unwanted. Unlike a page, its
+     * replies pass the client's event thread, so watchers have got the events of all changes that it shows.
+     */
     public SubtreeReader withoutPages() {
         return new SubtreeReader(zooKeeper, wanted, false, watcher);
     }

@@ -64,6 +64,7 @@ final class WatchScan {
         known.beginScan();
         Detail detail = isRecursive ? Detail.ACL : Detail.STAT;
         Map<String, FetchedZnode> read = new SubtreeReader(zooKeeper, detail, any -> true, count -> {})
+                .withoutPages()
                 .toDepth(isRecursive ? Integer.MAX_VALUE : 0)
                 .skipping(path -> !path.equals(root) && closedNow.add(path))
                 .readSubtrees(List.of(root));
