@@ -58,6 +58,7 @@ class ContinuousMirrorTest {
         client.multi(many);
         try (OldServer source = source(hasPersistentWatches);
                 ShellUnderTest.Running mirror = start(source.address(), "--prune", "--numbers")) {
+            long readsOfFirstCopy = source.reads();
             client.setData("/from/a/7", bytes("changed"), -1);
             shell.await("0 to create, 1 to change, 0 to delete");
             create("/from/a/new", CreateMode.PERSISTENT);
@@ -65,7 +66,8 @@ class ContinuousMirrorTest {
             stop(mirror);
 
             assertThat(client.getData("/to/a/7", false, null)).isEqualTo(bytes("changed"));
-            assertThat(source.reads() - 3 * ZNODES).isBetween(1, 60);
+            assertThat(source.reads() - readsOfFirstCopy).isBetween(1L, 60L);
+            assertThat(source.reads()).isLessThanOrEqualTo(3 * ZNODES + 60);
         }
     }
 
