@@ -19,9 +19,9 @@ is_child_of() {
 become_temporary_server() {
   cd "$1" || exit
   printf '%s\n' dataDir=data dataLogDir=data clientPortAddress=127.0.0.1 clientPort=0 \
-    paddock.httpApi=true admin.serverAddress=127.0.0.1 admin.serverPort=0 >zoo.cfg
-  # These variables belong to an installed server, or would leave files elsewhere.
-  unset ZOOCFGDIR ZOO_LOG_DIR PADDOCK_LOG_DIR PADDOCK_START_PLAN
+    paddock.httpApi=true admin.enableServer=true admin.serverAddress=127.0.0.1 admin.serverPort=0 >zoo.cfg
+  # These variables belong to an installed server, or would leave files elsewhere or open further ports.
+  unset "${!ZOO@}" "${!JMX@}" "${!KAFKA_@}" PADDOCK_LOG_DIR PADDOCK_START_PLAN
   export PADDOCK_TRAINING_DELAY=never SERVER_JVMFLAGS="-XX:-UsePerfData -Djava.io.tmpdir=. ${SERVER_JVMFLAGS:-}"
   exec "$BASH" "$PADDOCK_ROOT/bin/start-server.sh" "$1/zoo.cfg"
 }

@@ -98,9 +98,12 @@ final class TemporaryServerTest {
         return recipes;
     }
 
+    /** Each of the variables is meant for another server, and would prevent the line of JSON. */
     @Test
-    void afterSigtermTheCommandExitsWhenEverythingIsGone() throws Exception {
-        Process command = start("bash", "-c", "exec paddock server --temporary");
+    void itServesAmongOtherServersVariablesAndAfterSigtermExitsWhenEverythingIsGone() throws Exception {
+        Process command = start("bash", "-c", """
+                export ZOO_DATADIR_AUTOCREATE_DISABLE=1 JMXPORT=none JVMFLAGS=-Dzookeeper.admin.enableServer=false
+                exec paddock server --temporary""");
         JsonNode addresses = new ObjectMapper()
                 .readTree(command.inputReader(StandardCharsets.UTF_8).readLine());
         List<ProcessHandle> servers = serversBelow(command);
