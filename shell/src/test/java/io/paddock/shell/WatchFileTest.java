@@ -116,6 +116,28 @@ class WatchFileTest {
     }
 
     @Test
+    void theProgramRunsAlsoIfSomebodyElseHasWrittenTheNewTextFirst(ServerUnderTest.Server server) throws Exception {
+        try (Relay relay = new Relay(server.address());
+                ShellUnderTest.Running watch = watch(servers.replace(server.address(), relay.address()))) {
+            await(log, FIRST);
+            relay.cut();
+            write("set /app/db/host db2; watch --file '" + file + "' -n 1 /app");
+            relay.reconnect();
+
+            await(log, "db2");
+            watch.interrupt();
+        }
+    }
+
+    /** No client can ask whether the server would answer without a login. */
+    @Test
+    void theFileIsPrivateAfterALogin() throws Exception {
+        write("addauth digest shop:secret; watch --file '" + file + "' -n 1 /app");
+
+        assertThat(mode()).isEqualTo("rw-------");
+    }
+
+    @Test
     void theFileBecomesPrivateWithItsDataUnlessAModeIsGiven() throws Exception {
         try (ShellUnderTest.Running watch = watch(servers)) {
             await(log, FIRST);

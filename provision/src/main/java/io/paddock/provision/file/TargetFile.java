@@ -4,12 +4,16 @@ import io.paddock.backupfile.SyncingOutput;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Arrays;
 import java.util.Set;
@@ -82,12 +86,31 @@ public final class TargetFile {
         try {
             OwnerOnlyFiles.create(unfinished, bytes);
             OwnerOnlyFiles.force(unfinished);
+            if (exists) {
+                keepOwners(file, unfinished);
+            }
             Files.setPosixFilePermissions(unfinished, permissions);
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(unfinished);
         }
         return !isSame;
+    }
+
+    /** Whom the permissions mean must not change. But anybody may have put a file into a directory such as /tmp. */
+    private static void keepOwners(Path file, Path successor) throws IOException {
+        if (Files.getPosixFilePermissions(file.getParent()).contains(PosixFilePermission.OTHERS_WRITE)) {
+            return;
+        }
+        PosixFileAttributes old = Files.readAttributes(file, PosixFileAttributes.class);
+        PosixFileAttributeView next =
+                Files.getFileAttributeView(successor, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        try {
+            next.setGroup(old.group());
+            next.setOwner(old.owner());
+        } catch (FileSystemException notPermitted) {
+            // Only root may give a file away, or to a group of which it is no member. The file is then the writer's.
+        }
     }
 
     /** In a read-only directory, nothing can be renamed. The old bytes still stay until the new ones are complete. */

@@ -2,6 +2,7 @@ package io.paddock.provision.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class TargetFileTest {
     @TempDir
@@ -88,6 +91,24 @@ class TargetFileTest {
         } finally {
             reader.destroy();
         }
+    }
+
+    /** Where everybody can create files, anybody may have created this one in order to get the data. */
+    @ParameterizedTest
+    @CsvSource({"755, 1234", "1777, 0"})
+    void anUpdateByRootKeepsOwnerAndGroupUnlessTheDirectoryIsPublic(String mode, int id, @TempDir Path etc)
+            throws IOException {
+        Path config = Files.writeString(etc.resolve("app.env"), "old");
+        assumeTrue(Files.getAttribute(config, "unix:uid").equals(0), "only root can give files away");
+        Files.setAttribute(config, "unix:uid", 1234);
+        Files.setAttribute(config, "unix:gid", 1234);
+        Files.setAttribute(etc, "unix:mode", Integer.parseInt(mode, 8));
+
+        TargetFile.update(config, new byte[] {'a'}, PosixFilePermissions.fromString("rw-r-----"));
+
+        assertThat(config).hasContent("a");
+        assertThat(Files.getAttribute(config, "unix:uid")).isEqualTo(id);
+        assertThat(Files.getAttribute(config, "unix:gid").equals(1234)).isEqualTo(id == 1234);
     }
 
     @Test

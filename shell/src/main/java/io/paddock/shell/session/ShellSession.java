@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.Environment;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.ZooKeeper;
@@ -318,6 +319,14 @@ public final class ShellSession {
     /** Returns the session timeout that the shell asks for. */
     public int timeoutMs() {
         return settings().sessionTimeoutMs();
+    }
+
+    /** Returns whether the shell presents no credentials, and cannot have presented a certificate or a SASL login. */
+    public boolean isAnonymous() {
+        return !usesTls()
+                && settings().credentialsToSend().isEmpty()
+                && addedCredentials.isEmpty()
+                && System.getProperty(Environment.JAAS_CONF_KEY) == null;
     }
 
     /** Returns whether the connection is known to use TLS. */

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.NavigableMap;
@@ -113,12 +114,15 @@ final class WatchedFile {
         isChurnReported = false;
         Collection<FetchedZnode> znodes = moment.get().values();
         checksToSkip = WatchScan.checksBetweenScans(znodes.size(), znodes.size());
-        bytes = format.text(root, znodes).getBytes(StandardCharsets.UTF_8);
+        byte[] text = format.text(root, znodes).getBytes(StandardCharsets.UTF_8);
         ClientTree tree = new ClientTree(zooKeeper);
         Markers markers = Markers.of(znodes).andAbove(tree, root);
         Set<PosixFilePermission> byData = isPublic(znodes, markers, RuleProtection.of(tree, root)) ? PUBLIC : PRIVATE;
         try {
-            boolean isChanged = TargetFile.update(file, bytes, mode.orElse(byData)) || !isWritten;
+            // Somebody else may have written the new text already, without running the program.
+            boolean isChanged =
+                    TargetFile.update(file, text, mode.orElse(byData)) || !isWritten || !Arrays.equals(text, bytes);
+            bytes = text;
             isWritten = true;
             if (isChanged) {
                 call.output().remark("Updated " + file);
@@ -143,9 +147,9 @@ final class WatchedFile {
         return Optional.of(reader.read(root)).filter(first::equals);
     }
 
-    /** Returns whether the machine's other users could ask the server for the data. A TLS port may want a certificate. */
+    /** Returns whether the machine's other users could ask the server for the data. It may require a login or certificate. */
     private boolean isPublic(Collection<FetchedZnode> znodes, Markers markers, RuleProtection rules) {
-        return !call.session().usesTls()
+        return call.session().isAnonymous()
                 && markers.unreadable().isEmpty()
                 && znodes.stream()
                         .allMatch(znode -> Permissions.isReadableByEverybody(znode.acl())
