@@ -60,6 +60,7 @@ public record Download(String text, int count, List<String> warnings) {
                     markers,
                     options.contains(Option.DECLARE) ? new Declaration("", root, "") : Declaration.NONE);
             Upload again = Upload.read(format, text.getBytes(StandardCharsets.UTF_8), bytesMax);
+            again.checkSizeAt(root, tree.identities());
             return new Download(text, again.tree().znodes().size(), warnings);
         } catch (KeeperException failed) {
             throw KeeperFailures.of(failed);

@@ -93,6 +93,7 @@ public final class Proposal {
             throw ShellFailure.usage("The file belongs to the profile " + declared.profile()
                     + ", which only the shell can check; apply it there, or remove the profile from its $source");
         }
+        source.checkSizeAt(root, tree.identities());
         Scope plain = scope(tree, root, others == Others.PRUNE);
         Scope scope = declared.record().isEmpty() ? plain : plain.withMarker(declared.record());
         try {
@@ -186,9 +187,9 @@ public final class Proposal {
         }
     }
 
-    /** Returns the steps in their order. */
-    public List<Change> changes() {
-        return plan.changes().stream().map(this::change).toList();
+    /** Returns the steps in their order, one by one: indented, the lines of a value can be hundreds of times as long. */
+    public Iterable<Change> changes() {
+        return () -> plan.changes().stream().map(this::change).iterator();
     }
 
     private Change change(PlanStep step) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.apache.zookeeper.data.Id;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.CollectionEndEvent;
@@ -25,8 +26,9 @@ import tools.jackson.core.json.JsonFactory;
  * parser keeps any of them, and what they expand to is measured before it is built.
  *
  * @param declaration where the source says that it belongs
+ * @param bytesMax the limit with which it was read
  */
-public record Upload(DesiredTree tree, Declaration declaration) {
+public record Upload(DesiredTree tree, Declaration declaration, int bytesMax) {
     private static final String NAME = "the file";
     private static final Pattern VARIABLE = Pattern.compile("(?<!\\$)\\$\\{");
 
@@ -58,7 +60,7 @@ public record Upload(DesiredTree tree, Declaration declaration) {
         }
         SourceNode top = isJson
                 ? JsonSource.parse(NAME, text)
-                : YamlSource.parse(NAME, text, List.of(), valuesMax).getFirst();
+                : YamlSource.parse(NAME, text, List.of(), valuesMax, bytesMax).getFirst();
         if (expandedSize(top, 0) > bytesMax) {
             throw tooLarge(bytesMax);
         }
@@ -71,7 +73,21 @@ public record Upload(DesiredTree tree, Declaration declaration) {
                         DesiredTree.empty(),
                         isOnlyDeclaration ? SourceNode.nothing(NAME) : top,
                         new DesiredTree.Reading(Map.of(), true, Path.of(""))),
-                declaration);
+                declaration,
+                bytesMax);
+    }
+
+    /** Fails if a plan would repeat too much: the root in each path and missing parent, and the caller for each {@code auth}. */
+    void checkSizeAt(String root, List<Id> identities) {
+        long caller = identities.stream().mapToLong(id -> id.getId().length()).sum();
+        long paths = tree.znodes().size() + root.chars().filter(c -> c == '/').count();
+        long callers = tree.znodes().values().stream()
+                .flatMap(znode -> znode.acl().stream())
+                .filter(entry -> entry.getId().getScheme().equals("auth"))
+                .count();
+        if (paths * root.length() + callers * caller > bytesMax) {
+            throw tooLarge(bytesMax);
+        }
     }
 
     /** Counts up to the first mistake, at which the real parser will stop too, and explain it. */
@@ -117,7 +133,7 @@ public record Upload(DesiredTree tree, Declaration declaration) {
     /**
      * Returns the length of all paths, data and ACLs. Fails for a directive that names a file or a variable.
      *
-     * @param inherited the length of the path and of the ACLs that each znode below this node repeats
+     * @param inherited the length of the path, the ACLs and the separators that each value below this node may repeat
      */
     private static long expandedSize(SourceNode node, long inherited) {
         if (VARIABLE.matcher(node.text()).find()) {
@@ -126,13 +142,16 @@ public record Upload(DesiredTree tree, Declaration declaration) {
         }
         long size = (long) node.text().length() + node.bytes().size();
         SourceNode acl = node.children().get("$subtreeAcl");
+        SourceNode lists = node.children().get("$lists");
         long repeated = inherited
+                + (lists == null ? 0 : lists.textOf("join").length())
                 + (acl == null
                         ? 0
                         : acl.text().length()
                                 + String.join(",", node.textsOf("$subtreeAcl")).length());
+        long ofElement = repeated + ListFormat.element(node.list().size()).length();
         for (SourceNode element : node.list()) {
-            size += repeated + expandedSize(element, repeated);
+            size += ofElement + expandedSize(element, ofElement);
         }
         for (Map.Entry<String, SourceNode> child : node.children().entrySet()) {
             String key = child.getKey();

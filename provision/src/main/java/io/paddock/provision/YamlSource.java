@@ -51,11 +51,14 @@ final class YamlSource {
     /** Limits what aliases expand to. A file without them, such as an export, has fewer values than characters. */
     private final int countMax;
 
+    private final long charsMax;
     private int count;
+    private long chars;
 
-    private YamlSource(String file, int countMax) {
+    private YamlSource(String file, int countMax, long charsMax) {
         this.file = file;
         this.countMax = countMax;
+        this.charsMax = charsMax;
     }
 
     /**
@@ -69,11 +72,11 @@ final class YamlSource {
 
     /** Parses the documents with these numbers, counted from 1, or without numbers the only one. */
     static List<SourceNode> parse(String file, String text, List<Integer> numbers) {
-        return parse(file, text, numbers, Math.max(NODES_MAX, text.length()));
+        return parse(file, text, numbers, Math.max(NODES_MAX, text.length()), Long.MAX_VALUE);
     }
 
-    /** Does the same, but fails if the aliases expand to more than {@code countMax} values. */
-    static List<SourceNode> parse(String file, String text, List<Integer> numbers, int countMax) {
+    /** Does the same, but fails if the aliases expand to more than {@code countMax} values or {@code charsMax} characters. */
+    static List<SourceNode> parse(String file, String text, List<Integer> numbers, int countMax, long charsMax) {
         LoaderOptions options = new LoaderOptions();
         options.setCodePointLimit(CODE_POINTS_MAX);
         options.setMaxAliasesForCollections(NODES_MAX);
@@ -86,7 +89,7 @@ final class YamlSource {
             while (composer.checkNode()) {
                 documents.add(composer.getNode());
             }
-            return new YamlSource(file, countMax).select(documents, numbers);
+            return new YamlSource(file, countMax, charsMax).select(documents, numbers);
         } catch (MarkedYAMLException e) {
             YamlSlips.refuseFalseBlankNear(file, text, e.getProblemMark());
             String context = e.getContext() == null ? "" : e.getContext() + ", ";
@@ -126,13 +129,17 @@ final class YamlSource {
         if (++count > countMax) {
             throw SourceNode.failure(where, "more than " + countMax + " values, aliases counted each time");
         }
+        if (open.size() > SourceNode.LEVELS_MAX) {
+            // The parser's limit does not follow aliases.
+            throw SourceNode.tooDeep(where);
+        }
         if (!open.add(node)) {
             throw SourceNode.failure(where, "this alias refers to a value that contains it");
         }
         try {
             refuseLostMeaning(node, where);
             if (node instanceof ScalarNode scalar) {
-                YamlSlips.refuseSlips(file, scalar);
+                check(scalar, where);
                 return scalar(scalar, where);
             }
             if (node instanceof SequenceNode sequence) {
@@ -144,6 +151,14 @@ final class YamlSource {
         } finally {
             open.remove(node);
         }
+    }
+
+    private void check(ScalarNode scalar, String where) {
+        chars += scalar.getValue().length();
+        if (chars > charsMax) {
+            throw SourceNode.failure(where, "more than " + charsMax + " characters, aliases counted each time");
+        }
+        YamlSlips.refuseSlips(file, scalar);
     }
 
     /** Fails for a tag or an anchor whose text would be dropped. It may be a password that lacks its quotes. */
@@ -199,7 +214,7 @@ final class YamlSource {
                 throw SourceNode.failure(whereKey, "a name must be a string");
             }
             refuseLostMeaning(key, whereKey);
-            YamlSlips.refuseSlips(file, key);
+            check(key, whereKey);
             SourceNode value = convert(entry.getValueNode());
             if (key.getTag().equals(Tag.MERGE)) {
                 merged.addAll(value.kind() == SourceNode.Kind.LIST ? value.list() : List.of(value));

@@ -72,6 +72,38 @@ final class UploadTest {
     }
 
     @Test
+    void aSeparatorCountsForEachElement() {
+        String text = "$lists: {join: " + "x".repeat(900) + "}\na: [" + "a,".repeat(100) + "a]";
+
+        assertThatThrownBy(() -> read("yaml", text)).hasMessageContaining("too large");
+    }
+
+    @Test
+    void theNamesOfElementsCountInTheirPaths() {
+        String text = "$lists: children\na: " + "[".repeat(100) + "a,".repeat(500) + "a" + "]".repeat(100);
+
+        assertThatThrownBy(() -> read("yaml", text)).hasMessageContaining("too large");
+    }
+
+    @Test
+    void aliasesAreMeasuredBeforeTheirTextsAreJoined() {
+        String text = "a: &long " + "x".repeat(100_000) + "\n$subtreeAcl: [" + "*long,".repeat(30_000) + "a]";
+
+        assertThatThrownBy(() -> Upload.read("yaml", text.getBytes(StandardCharsets.UTF_8), 4 << 20))
+                .hasMessageContaining("aliases counted");
+    }
+
+    @Test
+    void aliasesLeadNoDeeperThanAText() {
+        String text = IntStream.range(1, 15)
+                .mapToObj(number -> "&a" + number + " " + "[".repeat(450) + "*a" + (number - 1) + "]".repeat(450))
+                .collect(Collectors.joining(",", "$lists: json\nv: [&a0 x,", "]"));
+
+        assertThatThrownBy(() -> Upload.read("yaml", text.getBytes(StandardCharsets.UTF_8), 8 << 20))
+                .hasMessageContaining("deeper than");
+    }
+
+    @Test
     void aMistakeHasItsPosition() {
         assertThatThrownBy(() -> read("json", "{\n\"a\": }")).hasMessageContaining("the file:2");
         assertThatThrownBy(() -> read("yaml", "a: b\nc: [")).hasMessageContaining("the file:2");

@@ -161,6 +161,19 @@ final class PlanRoutesTest {
     }
 
     @Test
+    void aPlanIsRejectedBeforeItRepeatsALongRootOrUserTooOften() throws Exception {
+        byte[] forCaller = ("$subtreeAcl: '" + "auth::r,".repeat(99) + "auth::r'\n" + children(100))
+                .getBytes(StandardCharsets.UTF_8);
+
+        List<HttpResponse<String>> replies = List.of(
+                server.send("POST /plans", "$source: {root: /" + "r".repeat(10_000) + "}\n" + children(1000)),
+                server.send("POST /plans", "$source: {root: " + "/r".repeat(3000) + "}\na: b"),
+                server.sendAs("u".repeat(1000) + ":x", "POST /plans?root=/caller", forCaller));
+
+        assertThat(replies).allMatch(reply -> reply.body().contains("too large for this server"));
+    }
+
+    @Test
     void aRestoreBringsBackASubtreeThatWasDeletedZnodeByZnode() throws Exception {
         plant("/past", "{a: {b: one, c: {$acl: 'auth::cdrwa'}}}");
         String before = export("/past/a");
