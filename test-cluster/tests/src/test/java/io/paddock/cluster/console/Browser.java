@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.openqa.selenium.By;
+import org.openqa.selenium.ElementClickInterceptedException;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
@@ -215,7 +216,7 @@ final class Browser implements AutoCloseable {
             try {
                 find(selector, text).click();
                 return true;
-            } catch (StaleElementReferenceException replaced) {
+            } catch (StaleElementReferenceException | ElementClickInterceptedException replacedOrCovered) {
                 return false;
             }
         });

@@ -145,6 +145,12 @@ final class ConsoleJobsTest {
                 return field.dispatchEvent(new Event('input', {bubbles: true}))""", name, value);
     }
 
+    /** Waits for the dialog's end, because its notice lasts only seconds, and the view may show the change earlier. */
+    private static void finish(String button) throws InterruptedException {
+        browser.push("dialog button", button);
+        browser.awaitGone("dialog", "");
+    }
+
     private static void show(String path) throws InterruptedException {
         browser.go("#/znodes" + path);
         browser.awaitResult(
@@ -313,7 +319,7 @@ final class ConsoleJobsTest {
         Path file = browser.download("exp.yaml");
         browser.push(".actions button", "Delete");
         set("confirmation", "exp");
-        browser.push("dialog button", "Delete");
+        finish("Delete");
         browser.find(".data", "in /prod");
         browser.awaitGone(".row", "exp");
 
@@ -368,9 +374,8 @@ final class ConsoleJobsTest {
         browser.click("dialog option", "everything below");
         browser.push("dialog button", "Save");
         browser.see(".lockout p", "This changes 3 of 3 znodes");
-        browser.click("[name=isMeant]", "");
-        browser.push("dialog button", "Save");
-        browser.find("#notice", "Saved the ACL of 3 znodes");
+        browser.push("[name=isMeant]", "");
+        finish("Save");
         browser.type("[type=search]", "IN /safe/db/k");
 
         assertThat(browser.see(".results li", "/safe/db/key").getText()).contains("in the value");
@@ -398,7 +403,7 @@ final class ConsoleJobsTest {
                     .create("/jobs/sem/locks/_c_b-lock-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
 
             browser.see(".lock tr", "Waits");
-            browser.click("nav a", "Locks");
+            browser.push("nav a", "Locks");
             browser.see(".locks h2", "/jobs/mutex");
             browser.see(".locks h2", "/jobs/sem");
             browser.photograph("locks");
@@ -415,13 +420,14 @@ final class ConsoleJobsTest {
         show("/many");
 
         browser.see(".position", "1–50 of 100");
-        browser.click(".paging button", "Last");
+        browser.push(".paging button", "Last");
         browser.see(".children a", "c099999");
         browser.type(".paging [name=start]", "c0500" + Keys.ENTER);
-        browser.click(".children a", "c050001");
+        browser.push(".children a", "c050001");
         browser.find(".path", "c050001");
         browser.run("history.back()");
-        browser.run("arguments[0].focus()", browser.see(".children a", "c050002"));
+        browser.see(".children a", "c050002");
+        browser.run("document.querySelector('.children a[title=c050002]').focus()");
         zookeeper().setData("/many/c050003", "changed".getBytes(StandardCharsets.UTF_8), -1);
         browser.find(".children td", "changed");
 
@@ -459,7 +465,7 @@ final class ConsoleJobsTest {
         assertThat(browser.run("return document.body.textContent")).asString().doesNotContain("hidden-from-shop");
         importAsTenant();
         for (String view : List.of("Overview", "Sessions", "Load", "Locks", "Tenants")) {
-            browser.click("nav a", view);
+            browser.push("nav a", view);
             browser.find("main :is(h1, .cause)", "");
             browser.awaitGone("main", "…");
             browser.photograph("tenant-" + view);
@@ -486,7 +492,7 @@ final class ConsoleJobsTest {
         }
         browser.edit("{a: 1, b: {$acl: 'auth::cdrwa'}}");
         browser.push("dialog button", "Show the plan");
-        browser.push("dialog button", "Apply 2 changes");
+        finish("Apply 2 changes");
         browser.see(".children a", "b");
         browser.photograph("tenant-own");
         assertThat(zookeeper().getChildren("/shop", false)).containsExactlyInAnyOrder("a", "b");
@@ -500,7 +506,7 @@ final class ConsoleJobsTest {
         browser.push(".session button", "Change");
         set("rate", "77");
         set("grant", "/shared:r");
-        browser.push("dialog button", "Save");
+        finish("Save");
         browser.see(".session dd", "77");
         browser.see(".session td", "/shared");
         browser.push(".session button", "New password");
@@ -508,12 +514,11 @@ final class ConsoleJobsTest {
         browser.see("dialog .password", "");
         browser.push("dialog button", "Close");
         browser.push(".session button", "End the old password");
-        browser.push("dialog button", "End it");
+        finish("End it");
         browser.awaitGone(".session button", "End the old password");
         browser.push(".session button", "Remove");
         set("confirmation", "brief");
-        browser.push("dialog button", "Remove");
-        browser.find("#notice", "Removed");
+        finish("Remove");
 
         assertThat(api("GET tenants", "")).doesNotContain("brief");
         assertThat(zookeeper().exists("/brief", false)).as("its data stays").isNotNull();
@@ -524,8 +529,8 @@ final class ConsoleJobsTest {
         browser.go("#/ensemble");
         browser.see("[data-server]", "Heap");
         browser.photograph("overview");
-        assertThat(browser.run("const nav = document.querySelector('nav'); return nav.scrollWidth <= nav.clientWidth"))
-                .isEqualTo(true);
+        browser.awaitResult(
+                "const nav = document.querySelector('nav'); return nav.scrollWidth <= nav.clientWidth || null");
         browser.run(Files.readString(Path.of("src/test/resources/browser/slow-network.js")));
 
         browser.run("network.hold()");
