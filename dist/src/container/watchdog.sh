@@ -6,14 +6,16 @@
 # The limit is longer than those of the probes. It counts requests, so that a pause of the whole container does not count.
 set -euo pipefail
 pid=$1 url=$2 seconds=${3:-10}
-failures=0
+failures=0 has_answered=false
 while kill -0 "$pid" 2>/dev/null; do
   sleep "$seconds" &
   status=0
   curl --disable --silent --noproxy '*' --max-time "$seconds" --output /dev/null "$url" || status=$?
-  # No connection, and no answer in time. Other failures, such as a missing curl, say nothing about the server.
-  case $status in
-    7 | 28) failures=$((failures + 1)) ;;
+  # A frozen server gives no answer in time (28). A refused connection (7) counts only after an answer, because the port
+  # may be open at another address. Other failures, such as a missing curl, say nothing about the server.
+  case $status,$has_answered in
+    28,* | 7,true) failures=$((failures + 1)) ;;
+    0,*) failures=0 has_answered=true ;;
     *) failures=0 ;;
   esac
   if [ "$failures" -ge 36 ]; then
