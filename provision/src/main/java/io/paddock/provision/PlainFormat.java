@@ -32,6 +32,11 @@ public enum PlainFormat {
     private static final String OWN_DATA = ".";
 
     private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
+
+    /** The variables whose values bash evaluates as arithmetic or expands, whatever their quotes are. */
+    private static final Pattern EVALUATED = Pattern.compile(
+            "OPTIND|S?RANDOM|HISTCMD|SECONDS|LINENO|MAILCHECK|MAILPATH|PS[0-4]|PROMPT_COMMAND|BASH(PID|_.*)");
+
     private static final Pattern SEPARATORS = Pattern.compile("[/.-]");
     private static final Pattern ELEMENT = Pattern.compile("/\\[(\\d+)](?=/|$)");
     private static final Pattern SPECIAL_IN_DOUBLE_QUOTES = Pattern.compile("[\\\\\"$`]");
@@ -134,6 +139,9 @@ public enum PlainFormat {
         nodes.forEach((name, node) -> {
             if (!VARIABLE.matcher(name).matches()) {
                 throw node.unfit("'" + name + "' is no name of a variable");
+            }
+            if (EVALUATED.matcher(name).matches()) {
+                throw node.unfit("a shell would run commands in the value of " + name);
             }
             if (node.data().indexOf('\0') >= 0) {
                 throw node.unfit("a variable cannot contain a zero byte");

@@ -118,6 +118,7 @@ final class PlainFormatTest {
             PROPERTIES | /app/a.b   | /app/a/b has the key 'a.b' too
             ENV        | /app/a-b   | /app/a/b has the key 'a_b' too
             ENV        | /app/x;y   | 'x;y' is no name of a variable
+            ENV        | /app/OPTIND | a shell would run commands in the value of OPTIND
             ENV        | /app/1st   | '1st' is no name of a variable
             """)
     void aNameThatDoesNotFitIsAnError(PlainFormat format, String path, String reason) {
