@@ -168,7 +168,7 @@ public final class PlanText {
                 + plan.count(PlanStep.Kind.DELETE) + " to delete";
     }
 
-    private static String line(PlanStep change) {
+    static String line(PlanStep change) {
         return line(change, state -> shown(change, state));
     }
 

@@ -11,6 +11,7 @@ import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.KeeperFailures;
 import io.paddock.shell.outcome.ShellFailure;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -187,13 +188,24 @@ public final class Proposal {
         }
     }
 
-    /** Returns the steps in their order, one by one: indented, the lines of a value can be hundreds of times as long. */
-    public Iterable<Change> changes() {
-        return () -> plan.changes().stream().map(this::change).iterator();
+    /**
+     * Returns the steps in their order. Indented, the lines of a value can be hundreds of times as long as the value, so
+     * the steps after one of these limits have no lines.
+     */
+    public List<Change> changes(long linesCharsMax, Duration timeMax) {
+        List<Change> changes = new ArrayList<>();
+        long beginNanos = System.nanoTime();
+        long chars = 0;
+        for (PlanStep step : plan.changes()) {
+            boolean hasRoom = chars <= linesCharsMax && System.nanoTime() - beginNanos < timeMax.toNanos();
+            List<String> lines = hasRoom ? PlanText.linesOf(step) : List.of(PlanText.line(step));
+            chars += lines.stream().skip(1).mapToLong(String::length).sum();
+            changes.add(change(step, chars <= linesCharsMax ? lines : lines.subList(0, 1)));
+        }
+        return changes;
     }
 
-    private Change change(PlanStep step) {
-        List<String> lines = PlanText.linesOf(step);
+    private static Change change(PlanStep step, List<String> lines) {
         return new Change(
                 step.kind(),
                 step.path(),

@@ -9,6 +9,7 @@ import io.paddock.server.http.transport.HttpReply;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -25,6 +26,9 @@ import java.util.Set;
 final class Plans {
     /** The changed lines of long values end here, so that the reply fits. Each change still has its own line. */
     private static final int LINES_CHARS_MAX = 1 << 20;
+
+    /** They end here too, because other callers wait for the planner. */
+    private static final Duration LINES_TIME_MAX = Duration.ofSeconds(10);
 
     private Plans() {}
 
@@ -138,14 +142,12 @@ final class Plans {
 
     private static List<Map<String, Object>> changes(Proposal plan) {
         List<Map<String, Object>> changes = new ArrayList<>();
-        long chars = 0;
-        for (Proposal.Change change : plan.changes()) {
-            chars += change.lines().stream().mapToLong(String::length).sum();
+        for (Proposal.Change change : plan.changes(LINES_CHARS_MAX, LINES_TIME_MAX)) {
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("change", change.kind().name().toLowerCase(Locale.ROOT));
             fields.put("path", change.path());
             fields.put("detail", change.detail());
-            fields.put("lines", chars <= LINES_CHARS_MAX ? change.lines() : List.of());
+            fields.put("lines", change.lines());
             changes.add(fields);
         }
         return changes;
