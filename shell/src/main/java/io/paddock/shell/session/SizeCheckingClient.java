@@ -134,8 +134,11 @@ final class SizeCheckingClient extends GatedClient {
         return super.multiInternal(new MultiOperationRecord(ops));
     }
 
-    /** Returns once the server has ended the session. {@link #close} would then wait for a sleep of 100 ms in the client. */
-    void closeQuickly() throws InterruptedException {
+    /**
+     * Returns once the server has ended the session. {@link #close} would then wait for a sleep of 100 ms in the client.
+     * Both hold the same lock, so that a shutdown hook cannot cut off the request of another thread.
+     */
+    synchronized void closeQuickly() throws InterruptedException {
         RequestHeader header = new RequestHeader();
         header.setType(ZooDefs.OpCode.closeSession);
         try {
