@@ -214,7 +214,7 @@ public final class Main {
             }
         } catch (RuntimeException | Error failed) {
             log.error(
-                    "this server did not stop cleanly; the next start recovers its data"
+                    "this server did not stop cleanly; check its disks. The next start recovers its data"
                             + "; if it happens again, report it with this log",
                     failed);
             status = EXIT_FATAL;
@@ -230,7 +230,7 @@ public final class Main {
             return;
         }
         log.error(
-                "this server did not stop cleanly, because its stop has made no progress for {} s; the next start recovers its data",
+                "this server did not stop cleanly, because its stop has made no progress for {} s; check its disks. The next start recovers its data",
                 StopDeadline.TICKS_MAX);
         processEnd.halt(EXIT_FATAL, Optional.empty(), Optional.empty());
     }
