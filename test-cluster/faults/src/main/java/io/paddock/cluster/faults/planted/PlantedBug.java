@@ -119,7 +119,7 @@ public enum PlantedBug {
             "a server answers linearizable reads without the leader",
             "delay",
             "registers",
-            new Edit(Paths.SERVER + "request/read/ReadBarriers.java", "if (isLinearizable &&", "if (false &&")),
+            new Edit(Paths.SERVER + "request/read/ReadBarriers.java", "(isLinearizable && shows", "(false && shows")),
     LOST_CHANGE(
             "the change feed resumes at its end, not where the reader left",
             "kill,restart",
