@@ -63,7 +63,7 @@
     <spotbugs.version>4.10.5</spotbugs.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <!-- Also the reference of the comparisons, whose version the server reports. 3.10 would promise what the server
-         lacks or has another default for (see "ZooKeeper 3.10" in docs/reference/compatibility.md). -->
+         lacks or has another default for (see "ZooKeeper 3.10" in docs/zookeeper/compatibility.md). -->
     <zookeeper.version>3.9.7</zookeeper.version>
 
     <!-- Overridden by a module that needs more; -D on the command line wins. -->

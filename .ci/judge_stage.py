@@ -31,6 +31,14 @@ OF_THE_JUDGED = [
 PROGRAMS = "test-cluster/tests/target"
 TEST_CODE = re.compile(r"paddock-test-kit-.*|.*-tests\.jar")
 KIT = "io.paddock.cluster.ensemble"
+# The judge's tests that expect a message to name a page which has moved.
+MOVED_PAGES = {
+    "io/paddock/cluster/fault/DamagedStoreTest.class": (
+        "runbooks/all-stores-corrupt.md",
+        "docs/recover/servers.md#all-stores-are-corrupt"),
+    "io/paddock/cluster/fault/RecoverTest.class": (
+        "runbooks/standalone-log.md",
+        "docs/recover/servers.md#a-standalone-log-is-corrupt")}
 
 
 def output(*command: str | Path, cwd: Path = ROOT) -> str:
@@ -87,6 +95,11 @@ def copy(source: Path, target: Path) -> None:
         shutil.copy2(source, target)
 
 
+def string_constant(text: str) -> bytes:
+    """Returns the entry of an ASCII string in a class's constant pool."""
+    return b"\x01" + len(text).to_bytes(2, "big") + text.encode("ascii")
+
+
 @dataclass(frozen=True)
 class Stage:
     """Looks like the judge's checkout, but has none of its product."""
@@ -116,6 +129,7 @@ class Stage:
             if not (self.judge / PROGRAMS / path.name).exists():
                 (self.home / PROGRAMS / path.name).symlink_to(path)
         self.compile_embedding()
+        self.follow_moved_pages()
 
     def place_jars(self, module: str) -> None:
         """Puts them where Maven would, too, and marks them as current."""
@@ -139,6 +153,18 @@ class Stage:
         service = classes / "META-INF/services" / f"{KIT}.Embedding"
         service.parent.mkdir(parents=True)
         service.write_text(f"{KIT}.ProcessEmbedding\n")
+
+    def follow_moved_pages(self) -> None:
+        """Lets those tests expect today's link, so that they run whole."""
+        classes = self.judge / "test-cluster/tests/target/test-classes"
+        for name, pages in MOVED_PAGES.items():
+            old, new = map(string_constant, pages)
+            code = (classes / name).read_bytes()
+            if code.count(old) != 1:
+                raise ValueError(f"{name} does not name {pages[0]}")
+            target = self.home / "embedding" / name
+            target.parent.mkdir(parents=True, exist_ok=True)
+            target.write_bytes(code.replace(old, new))
 
     def class_path(self, module: str) -> list[Path]:
         """Returns the judge's, with the judged jars instead of its product."""

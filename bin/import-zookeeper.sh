@@ -3,7 +3,7 @@
 # ZooKeeper's version-2 aside, unless that may come from a release before 3.6.
 #   import-zookeeper.sh [CONFIG]
 # CONFIG is that server's zoo.cfg; without it, its data is under ./data. For an ensemble, import only the leader, or the voter
-# that was stopped last. Start that one first, and then the others without data (docs/operate/migrate.md).
+# that was stopped last. Start that one first, and then the others without data (docs/zookeeper/migrate.md).
 # All sessions end; migrate.sh keeps them.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"

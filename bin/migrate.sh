@@ -5,7 +5,7 @@
 #   migrate.sh switch [--stop COMMAND | --foreground] [--zookeeper-is-disabled] CONFIG
 #   migrate.sh back [--without-data] [--without-rules] [--zookeeper-user USER] [--zookeeper-flags FLAGS] CONFIG
 #   migrate.sh finalize [--zookeeper-is-disabled] CONFIG
-# CONFIG is ZooKeeper's zoo.cfg. docs/operate/migrate.md has the whole procedure.
+# CONFIG is ZooKeeper's zoo.cfg. docs/zookeeper/migrate.md has the whole procedure.
 # check: reports what would prevent or change the move, and changes nothing.
 # prepare: copies ZooKeeper's data while it serves. Returns once the copy is proved, and keeps following in the background.
 # switch: waits until ZooKeeper stops here, keeps it from starting again, and returns when Paddock serves. That needs a

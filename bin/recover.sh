@@ -2,7 +2,7 @@
 # Shows the data that each server still has, and proposes how to go on. Run it on a server's machine, as its user or root.
 #   recover.sh [CONFIG]
 #   recover.sh --from N [--yes] [CONFIG]
-# CONFIG is that server's zoo.cfg. Without --from, nothing changes. docs/operate/troubleshooting.md has the procedures.
+# CONFIG is that server's zoo.cfg. Without --from, nothing changes. docs/recover/servers.md has the procedures.
 # --from N: on server N, continues from its copy with the members that answer. On another server, gives up the local copy
 #   for the ensemble of server N. A stopped server does so at its next start.
 # --yes: does not ask for confirmation.

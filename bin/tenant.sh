@@ -2,7 +2,7 @@
 # Gives an application its subtree, login and limits. This is the shell's command 'tenant'.
 #   tenant.sh [SHELL OPTION...] list|show|add|set|rotate|remove [NAME] [OPTION...]
 # The options before the action are those of the shell, such as --profile, --server and --operator.
-# With --help after an action, it lists the others. docs/operate/tenants.md has examples.
+# With --help after an action, it lists the others. docs/secure/tenants.md has examples.
 set -euo pipefail
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../libexec/paddock-env.sh"
 

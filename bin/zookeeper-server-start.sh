@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Starts a Paddock server with the arguments and variables of Kafka's script for ZooKeeper.
 #   zookeeper-server-start.sh [-daemon] CONFIG
-# docs/operate/zookeeper-scripts.md lists the variables.
+# docs/zookeeper/scripts.md lists the variables.
 
 # Automation often runs it with sh.
 [ -n "${BASH_VERSION:-}" ] || exec bash "$0" "$@"

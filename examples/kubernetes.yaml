@@ -1,6 +1,6 @@
 # Three Paddock servers on Kubernetes, without Helm. Build the image first, see dist/src/container/Containerfile.
 # Clients connect to paddock:2181. To change the size, change this list and "replicas", and apply the file again.
-# docs/operate/kubernetes.md explains more.
+# docs/deploy/kubernetes.md explains more.
 apiVersion: v1
 kind: ConfigMap
 metadata:

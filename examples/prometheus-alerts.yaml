@@ -32,7 +32,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not answer"
           action: Start the server. If it does not start, it prints the reason and the remedy.
-          docs: docs/operate/troubleshooting.md
+          docs: docs/recover/troubleshooting.md
 
       # A deleted pod is no target, so it has no "up" at all. While other ensembles exist, a removed one is reported for 6 hours.
       - alert: PaddockAbsent
@@ -49,7 +49,7 @@ groups:
             {{- with $labels.namespace }}, namespace {{ . }}{{ end }}
             {{- with $labels.app_kubernetes_io_instance }}, release {{ . }}{{ end }}
           action: Check whether the servers or their pods exist, and whether Prometheus reads their metrics port.
-          docs: docs/operate/troubleshooting.md
+          docs: docs/recover/troubleshooting.md
 
       # Everything that the shell's "health" reports, with its severity: critical, warning or notice. Each server judges the
       # whole ensemble, so the servers' reports of one problem are one alert. An upgrade that can still be undone is only a notice.
@@ -61,7 +61,7 @@ groups:
         annotations:
           summary: "Paddock reports {{ $labels.kind }}{{ with $labels.server }} on server {{ . }}{{ end }}"
           action: The shell's "health -p" and the console explain the problem, and name its remedy.
-          docs: docs/operate/diagnose.md#health
+          docs: docs/recover/troubleshooting.md#health
 
       # "health" does not judge these two. ZooKeeper has metrics of the same names, which "and paddock:up" excludes.
       - alert: PaddockStatesDiffer
@@ -70,7 +70,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has found servers with different data"
           action: The log names the servers that differ from the majority, and how to replace their data.
-          docs: docs/operate/runbooks/fenced-server.md
+          docs: docs/recover/servers.md#a-server-is-fenced
 
       - alert: PaddockRequestsWait
         expr: outstanding_requests > 5000 and on (job, instance) paddock:up

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>paddock-examples</artifactId>
   <name>Paddock examples</name>
-  <description>The Java programs of docs/learn/clients.md.</description>
+  <description>The Java programs of docs/start/clients.md.</description>
 
   <dependencies>
     <dependency>

@@ -5,7 +5,7 @@
 #   entrypoint.sh import         imports the data that ZooKeeper has left in the volume
 #   entrypoint.sh migrate STEP   runs a step of the migration from ZooKeeper: check, prepare, switch, back or finalize
 #   entrypoint.sh recover ...    compares the data of all servers, and continues from one copy
-# Any other command runs in place of the server. docs/operate/containers.md describes the variables.
+# Any other command runs in place of the server. docs/deploy/containers.md describes the variables.
 set -euo pipefail
 action=${1:-start}
 [[ $action =~ ^(start|start-daemon|import|migrate|recover)$ ]] || exec "$@"

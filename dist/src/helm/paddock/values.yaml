@@ -64,7 +64,7 @@ tls:
   clientAuth: need
   # Keeps port 2181 open next to it.
   plainClientPort: false
-  # Servers use TLS with each other too. docs/operate/kubernetes.md has the steps to change this without a stop.
+  # Servers use TLS with each other too. docs/deploy/kubernetes.md has the steps to change this without a stop.
   betweenServers: true
   # For that, a second such secret, with the name *.NAME-servers.NAMESPACE.svc.CLUSTER_DOMAIN. Whoever has a certificate of
   # its CA can connect as a server, so that CA must issue nothing else.
@@ -82,7 +82,7 @@ operators:
     secretName: ""
     key: password
 
-# Grants subtrees to identities; see docs/reference/access-rules.md. The servers follow changes of the secret without a restart.
+# Grants subtrees to identities; see docs/secure/tenants.md#access-rules. The servers follow changes of the secret without a restart.
 # Enforced rules need networkPolicy or tls.betweenServers.
 accessRules:
   # A secret with the file of rules.

@@ -14,7 +14,7 @@ import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands with which docs/operate/migrate.md mirrors a running ensemble. */
+/** Runs the commands with which docs/zookeeper/migrate.md mirrors a running ensemble. */
 @OnAServer
 class MirrorPageTest {
     private static final String PASSWORD = "s3cret";
@@ -28,7 +28,7 @@ class MirrorPageTest {
 
     @Test
     void theDocumentedCommandsMirrorAnEnsembleWithRestrictedZnodes() throws Exception {
-        section = Files.readString(Path.of("../docs/operate/migrate.md"));
+        section = Files.readString(Path.of("../docs/zookeeper/migrate.md"));
         section = only("(?ms)^#+ Mirror the running ensemble$(.*?)(?=^#+ |\\z)");
         Files.writeString(folder.resolve("auth"), only("`(digest:[^`]*)`").replace("PASSWORD", PASSWORD) + "\n");
         List<String> commands = all("bin/shell\\.sh ([^`\n]*)");

@@ -46,8 +46,8 @@ class ShellPageTest {
 
     @Test
     void everyExampleHasItsDocumentedResult(ServerUnderTest.Server server) throws Exception {
-        page = new PageExamples(Files.readString(Path.of("..", "docs/reference/shell.md"))
-                + Files.readString(Path.of("..", "docs/operate/provisioning.md"))
+        page = new PageExamples(Files.readString(Path.of("..", "docs/data/shell.md"))
+                + Files.readString(Path.of("..", "docs/data/provisioning.md"))
                 + Files.readString(Path.of("..", "docs/reference/sources.md")));
         JavaCommand.installShell(folder);
         environment.put("HOME", folder.toString());

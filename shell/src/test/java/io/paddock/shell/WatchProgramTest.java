@@ -226,7 +226,7 @@ class WatchProgramTest {
 
     @Test
     void theScriptInTheManualReloadsAfterAChangeButNotAfterADeletion() throws Exception {
-        String page = Files.readString(Path.of("..", "docs/operate/reload.md"));
+        String page = Files.readString(Path.of("..", "docs/data/reload.md"));
         Path config = directory.resolve("app.conf");
         Path script = Files.writeString(
                 directory.resolve("reload.sh"),

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ExampleTest {
     @Test
     void theManualHasTheExampleThatTheBuildRuns() throws IOException {
-        String page = Files.readString(Path.of("..", "docs/learn/testing.md"));
+        String page = Files.readString(Path.of("..", "docs/start/clients.md"));
         String example = Files.readString(Path.of("src", "it", "applications", "client-tests", "CounterTest.java"));
 
         assertThat(page).contains(example.substring(example.indexOf("@ExtendWith")));

@@ -1,2 +1,2 @@
-/** The programs of docs/learn/clients.md. They use Apache Curator, and no class of Paddock. */
+/** The programs of docs/start/clients.md. They use Apache Curator, and no class of Paddock. */
 package io.paddock.examples;

@@ -159,7 +159,7 @@ final class LogTailCheck {
             new CutTail(directory).record(new MetadataFiles(directory).term());
             LOG.warn(
                     "{} is corrupt after entry {}: no interrupted write explains its end"
-                            + "; check the disk, and see docs/operate/runbooks/corrupt-files.md",
+                            + "; check the disk, and see docs/recover/servers.md#one-server-has-corrupt-files",
                     segment.file(),
                     reader.lastIndex());
         }

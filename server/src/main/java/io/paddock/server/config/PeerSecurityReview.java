@@ -32,7 +32,7 @@ record PeerSecurityReview(ServerConfig config, SettingSource source) {
         }
         source.add(Notice.warning("nothing authenticates the servers, so anybody who reaches the Raft port or the peer"
                 + " port can change all data; use sslQuorum=true with ssl.quorum.clientAuth=need and without"
-                + " portUnification, or quorum.auth.serverRequireSasl=true (docs/operate/security.md)"));
+                + " portUnification, or quorum.auth.serverRequireSasl=true (docs/secure/setup.md)"));
     }
 
     private static boolean needsCertificate(PeerTlsSettings peers) {

@@ -149,7 +149,7 @@ public final class OlderEnsembleCheck {
                 .map(peer -> "server " + peer + " runs a release before 0.7.0, and this release cannot run next to it."
                         + " Stop all servers of that release, and then start them with this one. To avoid a stop of the"
                         + " service, start this server with that release again, and first upgrade the ensemble to 0.7.0"
-                        + " (docs/operate/upgrades.md)")
+                        + " (docs/change/upgrade.md)")
                 .or(() -> stored.flatMap(own -> firstOf(members, OlderEnsembleCheck::isPrevious)
                         .map(peer -> notFinalized(peer, own.format()))));
     }
@@ -173,6 +173,6 @@ public final class OlderEnsembleCheck {
         return "server " + peer + " runs 0.7.0, and the ensemble still writes format " + format
                 + ", but this release needs format " + EnsembleFormat.OLDEST_WRITTEN
                 + ". Start this server with 0.7.0, and run the shell's 'upgrade finalize' first. Or stop all servers,"
-                + " and then start them with this release (docs/operate/upgrades.md)";
+                + " and then start them with this release (docs/change/upgrade.md)";
     }
 }

@@ -430,7 +430,7 @@ public final class Replication {
             replica.leadershipLost();
             replica.leaderChanged(OptionalInt.empty(), raft.term());
             connections.sendAllAway("this server is out of service");
-            LOG.error("this server is out of service: {} (see docs/operate/runbooks/fenced-server.md)", reason);
+            LOG.error("this server is out of service: {} (see docs/recover/servers.md#a-server-is-fenced)", reason);
         }
     }
 

@@ -22,7 +22,7 @@ final class ImageVariables {
 
     private static final String FAMILY = "ZOO(KEEPER)?_";
     private static final String REMEDY =
-            " Correct the name (docs/operate/containers.md), put the setting into ZOO_CFG_EXTRA, or list the variable in PADDOCK_IGNORED_VARIABLES.";
+            " Correct the name (docs/deploy/containers.md), put the setting into ZOO_CFG_EXTRA, or list the variable in PADDOCK_IGNORED_VARIABLES.";
     private static final Pattern SERVER = Pattern.compile("([^\\s=,;]+):[0-9]+:[0-9]+");
 
     private final Environment environment;

@@ -43,7 +43,7 @@ record ZooKeeperData(Host host, Path dataDir, Path dataLogDir) {
             throw new ConfigException(
                     dataDir + " holds the data of a ZooKeeper ensemble. Set PADDOCK_MIGRATE=yes in all containers to"
                             + " continue with its data and sessions. Or run the last leader's container once with the command 'import',"
-                            + " and move version-2 out of the volumes of the other servers (docs/operate/containers.md#data-of-zookeeper).");
+                            + " and move version-2 out of the volumes of the other servers (docs/deploy/containers.md#data-of-zookeeper).");
         }
         // A snapshot alone can be arbitrarily old.
         if (!hasLog(host, dataLogDir)) {

@@ -242,7 +242,7 @@ final class CopyProof {
             return new Verdict(
                     Outcome.REFUTED,
                     List.of("the copy is not ZooKeeper's tree: " + reason
-                            + ". See docs/operate/migrate.md#a-copy-is-rejected"));
+                            + ". See docs/zookeeper/migrate.md#a-copy-is-rejected"));
         }
     }
 

@@ -85,7 +85,7 @@ public record EmptyStartGuard(Path notes) {
                 throw new IOException(Printable.of("port " + note.port() + " belongs to the migrated data in "
                         + note.dataDir() + ", but this configuration has " + root + ". Use "
                         + note.configFile()
-                        + " (docs/operate/migrate.md#run-paddock-as-a-service). To start without that data, delete "
+                        + " (docs/zookeeper/migrate.md#run-paddock-as-a-service). To start without that data, delete "
                         + note.file()));
             }
         }

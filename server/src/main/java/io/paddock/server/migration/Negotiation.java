@@ -155,7 +155,7 @@ final class Negotiation implements EarlyPeerChannel.Answers {
                     + (Quorum.of(own.voters()).meetsEveryQuorum(Set.copyOf(differing))
                             ? ", and no tree had a majority"
                             : "");
-            LOG.warn("ZooKeeper's servers differed: {} (see docs/operate/migrate.md#verification)", text);
+            LOG.warn("ZooKeeper's servers differed: {} (see docs/zookeeper/migrate.md#verification)", text);
             files.addToReport(
                     List.of("Difference: " + text + ". Those servers keep ZooKeeper's files in zookeeper-retired."));
         }

@@ -80,7 +80,7 @@ public record TakeoverFiles(DataDirectory data) {
         if (DurableFiles.exists(note) && config.auth().enforcedSchemes().isEmpty()) {
             throw new IOException(
                     "clients had to authenticate at the migration, but this start would serve all: give it the same Java options"
-                            + " (docs/operate/migrate.md#run-paddock-as-a-service). If you intend that, delete "
+                            + " (docs/zookeeper/migrate.md#run-paddock-as-a-service). If you intend that, delete "
                             + note);
         }
     }

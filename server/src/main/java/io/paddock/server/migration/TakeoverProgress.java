@@ -53,7 +53,7 @@ public final class TakeoverProgress {
         if (now == Phase.STUCK) {
             LOG.warn(
                     "cannot follow ZooKeeper's files until they change: {}"
-                            + " (see docs/operate/migrate.md#a-copy-is-rejected)",
+                            + " (see docs/zookeeper/migrate.md#a-copy-is-rejected)",
                     text);
         } else if (isNew || now == Phase.AGREEING) {
             LOG.info("taking over from ZooKeeper: {}", text);

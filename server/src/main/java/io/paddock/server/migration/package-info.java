@@ -33,7 +33,7 @@
  *
  * <p>If an operator aborts on one machine and ZooKeeper serves again, its transactions have a later epoch. The servers
  * ignore every state that was adopted before that epoch. The exception is a state that a majority still runs, because
- * ZooKeeper has had no quorum then. docs/operate/migrate.md lists the limits.
+ * ZooKeeper has had no quorum then. docs/zookeeper/migrate.md lists the limits.
  *
  * <h2>Rejected alternatives</h2>
  *

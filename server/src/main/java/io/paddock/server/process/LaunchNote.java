@@ -15,7 +15,7 @@ public enum LaunchNote {
     UNUSED("unused", "ignoring options in Kafka's variables; move those that this server needs to SERVER_JVMFLAGS: {}"),
     INEFFECTIVE(
             "ineffective",
-            "these have no effect with this launcher (docs/operate/zookeeper-scripts.md#variables): {}"
+            "these have no effect with this launcher (docs/zookeeper/scripts.md#variables): {}"
                     + ". Replace them, or list the variables in PADDOCK_IGNORED_VARIABLES"),
     CONFIGURED_JAVA_HOME("configuredJavaHome", LaunchNote.OWN_JAVA),
     IGNORED(

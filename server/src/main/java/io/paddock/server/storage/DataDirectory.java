@@ -254,7 +254,7 @@ public record DataDirectory(Path root, Path logRoot) {
                 throw new IOException(data + " holds the data of a ZooKeeper server: take over with '"
                         + Launcher.migrateCommand() + " switch', or import it with "
                         + Launcher.importCommand()
-                        + " (docs/operate/migrate.md). To start without it, set another dataDir");
+                        + " (docs/zookeeper/migrate.md). To start without it, set another dataDir");
             }
         }
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class LauncherTableTest {
-    private static final Path PAGE = Path.of("..", "docs", "operate", "zookeeper-scripts.md");
+    private static final Path PAGE = Path.of("..", "docs/zookeeper/scripts.md");
     private static final String HEAD = "| variable | read by | works with | with other launchers | remark |\n";
     private static final String CONFIG = "/etc/paddock/zoo.cfg";
     private static final String REQUIRED = "-Dzookeeper.sessionRequireClientSASLAuth=true";

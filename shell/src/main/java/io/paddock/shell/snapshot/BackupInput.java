@@ -139,7 +139,8 @@ public record BackupInput(Path path, String name) {
             return "another program has decompressed it; compress it again with gzip";
         }
         return begin.startsWith(SNAPSHOT_OF_ZOOKEEPER)
-                ? "it is a ZooKeeper snapshot; import it with " + ProgramNames.importer() + " (docs/operate/migrate.md)"
+                ? "it is a ZooKeeper snapshot; import it with " + ProgramNames.importer()
+                        + " (docs/zookeeper/migrate.md)"
                 : "it is not a Paddock backup";
     }
 }

@@ -28,7 +28,7 @@ public record LimitChanges(PublishedState state, OwnWrites writes, Executor load
     /** An attempt fails only if an operator at another server has succeeded. */
     private static final int ATTEMPTS_MAX = 20;
 
-    /** Adds a limit, or replaces that of the same client. {@code docs/reference/reserved-paths.md} lists the errors. */
+    /** Adds a limit, or replaces that of the same client. {@code docs/internals/formats.md#reserved-paths} lists the errors. */
     public ErrorCode set(String argument, Sender sender) {
         Optional<ClientLimit> requested = ClientLimit.requested(argument, System.currentTimeMillis());
         if (requested.isEmpty()) {

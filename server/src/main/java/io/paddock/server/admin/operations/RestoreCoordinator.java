@@ -116,7 +116,7 @@ public final class RestoreCoordinator {
     private void propose(long upload, Conclusion conclusion) {
         if (!conclusion.refusal().isEmpty()) {
             last = new Refusal(upload, conclusion.refusal());
-            LOG.warn("the backup was not restored: {} (see docs/operate/backups.md#restore)", conclusion.refusal());
+            LOG.warn("the backup was not restored: {} (see docs/recover/backups.md#restore)", conclusion.refusal());
         }
         if (!proposer.test(conclusion.batch())) {
             LOG.info("cannot reach the leader, so the operator must request the restore again");

@@ -116,7 +116,7 @@ public final class Tenants {
         return refusals.getOrDefault(id, "");
     }
 
-    /** Answers a read. {@code docs/reference/reserved-paths.md} has the arguments and the lines. */
+    /** Answers a read. {@code docs/internals/formats.md#reserved-paths} has the arguments and the lines. */
     public Answer read(String argument, Inquiries inquiries) {
         String[] words = argument.split("=", 2);
         String value = words.length == 2 ? words[1] : "";

@@ -57,7 +57,7 @@ final class AdmissionLog {
             LOG.warn(
                     "server {} has lost its data: {}"
                             + ". Check that its disks are mounted and that dataDir is right; see"
-                            + " docs/operate/runbooks/lost-disk.md",
+                            + " docs/recover/servers.md#one-server-has-lost-its-disk",
                     facts.self(),
                     loss);
         }
@@ -89,12 +89,12 @@ final class AdmissionLog {
                 && !hasWarnedOfCut) {
             hasWarnedOfCut = true;
             LOG.warn(
-                    "this server elects no leader until all voters answer, because the end that it has cut off its log may have had acknowledged writes; see docs/operate/runbooks/corrupt-files.md");
+                    "this server elects no leader until all voters answer, because the end that it has cut off its log may have had acknowledged writes; see docs/recover/servers.md#one-server-has-corrupt-files");
         }
         if (facts.hasMoved() && after.waitsForPeers() && facts.nowMs() - phaseSinceMs >= QUIET_MS && !hasWarnedOfMove) {
             hasWarnedOfMove = true;
             LOG.warn(
-                    "this server has a new address, and waits until all other voters have confirmed it; see docs/operate/change.md#move-one-server");
+                    "this server has a new address, and waits until all other voters have confirmed it; see docs/change/servers.md#move-one-server");
         }
         long own = ServerReport.of(after, facts).clusterId();
         for (int peer : step.foreign()) {
@@ -173,7 +173,7 @@ final class AdmissionLog {
         if (phase == Phase.WAITING) {
             LOG.warn(
                     "this server waits until the other servers elect a leader without it: {}. If a majority has lost"
-                            + " its data, run 'paddock recover' (docs/operate/troubleshooting.md)"
+                            + " its data, run 'paddock recover' (docs/recover/servers.md)"
                             + ". Otherwise start the missing servers",
                     notice);
         } else if (phase == Phase.ASKING) {
@@ -198,7 +198,7 @@ final class AdmissionLog {
         LOG.warn(
                 "server {} has the data of another ensemble: its history is {}, and that of this server is {}."
                         + " They cannot join each other; correct its server.N line, or run 'paddock recover'"
-                        + " (see docs/operate/runbooks/split-ensemble.md)",
+                        + " (see docs/recover/servers.md#two-ensembles-serve-different-trees)",
                 peer,
                 ClusterId.text(report.clusterId()),
                 ClusterId.text(own));

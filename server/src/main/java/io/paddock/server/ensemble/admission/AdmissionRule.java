@@ -29,7 +29,7 @@ public final class AdmissionRule {
     /** The notice of a step that has not used its order. The next step must get it again. */
     static final String ORDER_WAITS = "the recovery order waits for the answers of the other servers";
 
-    private static final String RECOVER = "run 'paddock recover' (docs/operate/troubleshooting.md)";
+    private static final String RECOVER = "run 'paddock recover' (docs/recover/servers.md)";
 
     private static final String FENCED =
             ". Keep a copy of this server's data, which may have writes that the others lack."

@@ -10,9 +10,9 @@ public final class Trouble {
     private static final String MOVED = "has a new address, and waits for the other voters to confirm it";
 
     private static final String MOVED_REMEDY =
-            "Start the other voters, or correct its `server.N` line. See docs/operate/change.md#move-one-server.";
+            "Start the other voters, or correct its `server.N` line. See docs/change/servers.md#move-one-server.";
     private static final String REMEDY =
-            "Start all voters, and save a backup while you can. If this lasts, follow docs/operate/runbooks/corrupt-files.md.";
+            "Start all voters, and save a backup while you can. If this lasts, follow docs/recover/servers.md#one-server-has-corrupt-files.";
 
     private static final Pattern DIRECTORIES = Pattern.compile("[^\\s(]*/");
     private static final int CHARACTERS_MAX = 400;

@@ -52,7 +52,7 @@ final class LogRepair {
                 LOG.error(
                         "the store of this server is damaged: {}"
                                 + "; check the disk and the memory of this machine, and see"
-                                + " docs/operate/runbooks/corrupt-files.md",
+                                + " docs/recover/servers.md#one-server-has-corrupt-files",
                         found.get());
             }
             damage = found;

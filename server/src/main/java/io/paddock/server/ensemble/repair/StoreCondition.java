@@ -414,12 +414,12 @@ public final class StoreCondition implements OwnData {
         if (isAlone()) {
             throw new IOException(
                     damaged.getMessage() + ". " + restoreAdvice()
-                            + ". To lose fewer writes, follow docs/operate/runbooks/standalone-log.md instead",
+                            + ". To lose fewer writes, follow docs/recover/servers.md#a-standalone-log-is-corrupt instead",
                     damaged);
         }
         LOG.error(
                 "the store of this server is damaged: {}" + "; check the disk and the memory of this machine, and see"
-                        + " docs/operate/runbooks/corrupt-files.md",
+                        + " docs/recover/servers.md#one-server-has-corrupt-files",
                 damaged.getMessage());
         logCorruption = Optional.of(String.valueOf(damaged.getMessage()));
     }
@@ -435,7 +435,7 @@ public final class StoreCondition implements OwnData {
             LOG.error(
                     "the store of this server is damaged: {}"
                             + "; check the disk and the memory of this machine, and see"
-                            + " docs/operate/runbooks/corrupt-files.md",
+                            + " docs/recover/servers.md#one-server-has-corrupt-files",
                     what);
             if (!files.storeNote().exists()) {
                 files.storeNote().write(what);

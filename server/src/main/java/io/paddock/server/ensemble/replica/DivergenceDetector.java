@@ -150,7 +150,7 @@ public final class DivergenceDetector {
         } else {
             LOG.error(
                     "servers {} differ from the majority after log entry {}: {}"
-                            + "; see docs/operate/runbooks/fenced-server.md",
+                            + "; see docs/recover/servers.md#a-server-is-fenced",
                     mismatch.wrong(),
                     mismatch.index(),
                     mismatch.digests());

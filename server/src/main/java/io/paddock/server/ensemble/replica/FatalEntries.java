@@ -74,7 +74,7 @@ public final class FatalEntries {
             if (Long.parseLong(indexIn(name)) <= applied) {
                 throw new IOException(
                         "paddock.skipEntries names entry " + name + ", but this server has applied it."
-                                + " Skipping it on other servers would make them differ; see docs/operate/runbooks/fatal-entry.md");
+                                + " Skipping it on other servers would make them differ; see docs/recover/servers.md#an-entry-stops-every-server");
             }
         }
         skipped.addAll(added);
@@ -156,7 +156,7 @@ public final class FatalEntries {
         } else if (failures > 1) {
             LOG.error(
                     "this server has failed {} times at entry {}, which holds: {}. If all servers fail there, set"
-                            + " paddock.skipEntries={} on all of them; see docs/operate/runbooks/fatal-entry.md",
+                            + " paddock.skipEntries={} on all of them; see docs/recover/servers.md#an-entry-stops-every-server",
                     failures,
                     index,
                     summary(entry),

@@ -117,7 +117,7 @@ public final class StateRestorer {
             }
             refusal = "";
         } catch (InvalidBackupException damaged) {
-            log.warn("the backup was not restored: {} (see docs/operate/backups.md#restore)", damaged.getMessage());
+            log.warn("the backup was not restored: {} (see docs/recover/backups.md#restore)", damaged.getMessage());
             refusal = damaged.getMessage();
         }
         if (refusal.isEmpty()) {

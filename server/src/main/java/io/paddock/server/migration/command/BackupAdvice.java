@@ -35,6 +35,6 @@ public final class BackupAdvice {
                 : "For a daily backup in " + backups.folder() + ", add paddock.backupIntervalHours=24 to the"
                         + " configuration (ZOO_CFG_EXTRA in a container); it counts from the server's next start.";
         return scheduled + " Let your job copy that directory, or run '" + Launcher.shellCommand()
-                + " snapshot save FILE' (docs/operate/backups.md).";
+                + " snapshot save FILE' (docs/recover/backups.md).";
     }
 }

@@ -54,7 +54,7 @@ final class JoinObstacle {
         if (!report.membership().includes(self)) {
             throw new MigrationSteps.Failure(
                     "The ensemble has switched, but its membership does not include server " + self
-                            + ", because the voters' files lack that line. Paddock keeps running here, and serves when you have added it (docs/operate/change.md#add-or-remove-servers).");
+                            + ", because the voters' files lack that line. Paddock keeps running here, and serves when you have added it (docs/change/servers.md#add-or-remove-servers).");
         }
         return "Server " + leader + " leads. Waiting until this server has its data.";
     }

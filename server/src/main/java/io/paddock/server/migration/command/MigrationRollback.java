@@ -207,14 +207,14 @@ final class MigrationRollback {
         if (RaftMember.voters(raft.members()).equals(Set.of(raft.serverId()))) {
             throw new IOException(
                     problem
-                            + ". No other voter has it, so --without-data would leave ZooKeeper empty: recover this server first (docs/operate/troubleshooting.md#recover)",
+                            + ". No other voter has it, so --without-data would leave ZooKeeper empty: recover this server first (docs/recover/servers.md)",
                     loss);
         }
         Voters voters = RaftMember.votes(raft.members());
         if (voters.isQuorumWhere(voter -> voter == raft.serverId())) {
             throw new IOException(
                     problem
-                            + ". Its weight makes it a quorum alone, so its empty ZooKeeper could lead: recover this server first (docs/operate/troubleshooting.md#recover)",
+                            + ". Its weight makes it a quorum alone, so its empty ZooKeeper could lead: recover this server first (docs/recover/servers.md)",
                     loss);
         }
         if (!mayLeaveEmpty) {

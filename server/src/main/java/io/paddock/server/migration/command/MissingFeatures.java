@@ -51,7 +51,7 @@ final class MissingFeatures {
                             "Paddock lacks " + feature.setting() + "=" + value + ": " + feature.consequence())));
         }
         String newer = version.isBefore("3.10.0") ? "" : ", the metrics op_count_* and those of TTL znodes";
-        findings.add(new Finding(Level.OK, INVISIBLE + newer + "; see docs/reference/compatibility.md"));
+        findings.add(new Finding(Level.OK, INVISIBLE + newer + "; see docs/zookeeper/compatibility.md"));
         return findings;
     }
 

@@ -80,7 +80,7 @@ record Proposal(List<String> lines, List<Step> steps) {
                         .isEmpty()) {
             lines.add("The servers are still starting, or their stores are corrupt. Start any server that is down.");
             lines.add(
-                    "If they log 'no server can replace the corrupt store', follow docs/operate/runbooks/all-stores-corrupt.md.");
+                    "If they log 'no server can replace the corrupt store', follow docs/recover/servers.md#all-stores-are-corrupt.");
             return new Proposal(lines, List.of());
         }
         ServerCopy best = cluster.source();

@@ -110,7 +110,7 @@ record ServerFiles(Setup setup, Path directory) {
 
     private static String usualConfig(String configDir, String dataDir, String backupDir) {
         return """
-                # This directory belongs at %1$s. docs/operate/security.md explains its files.
+                # This directory belongs at %1$s. docs/secure/setup.md explains its files.
                 paddock.serverId=0
                 dataDir=%2$s
                 dynamicConfigFile=%1$s/servers.cfg

@@ -601,7 +601,7 @@ class HttpApiTest {
     @Test
     @Tag("long")
     void theExamplesInTheManualWork() throws Exception {
-        String page = Files.readString(Path.of("..", "docs/reference/http.md"));
+        String page = Files.readString(Path.of("..", "docs/data/http.md"));
         // A stream does not end by itself.
         StringBuilder script = new StringBuilder("""
                 curl() {

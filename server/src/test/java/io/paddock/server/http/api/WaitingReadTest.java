@@ -201,8 +201,8 @@ class WaitingReadTest {
     @Test
     @Tag("long")
     void theLoopInTheManualPrintsEachListOfServices(@TempDir Path work) throws Exception {
-        Matcher recipe = Pattern.compile("(?s)```bash\n(.*?)```")
-                .matcher(Files.readString(Path.of("../docs/reference/http.md")));
+        Matcher recipe =
+                Pattern.compile("(?s)```bash\n(.*?)```").matcher(Files.readString(Path.of("../docs/data/http.md")));
         assertThat(recipe.find()).isTrue();
         assertThat(recipe.group(1).lines()).hasSizeLessThanOrEqualTo(15);
         try (ApiServer own = new ApiServer(work)) {

@@ -46,7 +46,7 @@ final class ProposalTest {
             9 serving, 9 serving, empty            | ''      | Nothing needs your decision
             9, 8, down                             | ''      | Nothing needs your decision
             9 unread, 9 unread, 8                  | ''      | Nothing needs your decision
-            9 unread, 9 unread, down               | ''      | all-stores-corrupt.md
+            9 unread, 9 unread, down               | ''      | servers.md#all-stores-are-corrupt
             9 stopped, 8, down                     | ''      | Start server 1
             7 waiting, 8 waiting, 9                | ''      | Nothing needs your decision
             9, empty                               | ''      | Nothing needs your decision

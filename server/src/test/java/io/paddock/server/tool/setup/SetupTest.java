@@ -72,7 +72,7 @@ final class SetupTest {
     void theManualShowsTheFinishedFiles() throws IOException {
         var usual = ServerFiles.Template.of("/etc/paddock", "/var/lib/paddock", "/var/lib/paddock/backups");
 
-        assertThat(Files.readString(Path.of("..", "docs/operate/security.md")))
+        assertThat(Files.readString(Path.of("..", "docs/secure/setup.md")))
                 .contains(usual.config().replaceFirst("(?s).*paddock.serverId=0", "paddock.serverId=1"), usual.rules());
     }
 

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** All intended differences from ZooKeeper, from which {@code docs/reference/compatibility.md} is generated. */
+/** All intended differences from ZooKeeper, from which {@code docs/zookeeper/compatibility.md} is generated. */
 public final class KnownDifferences {
     private static final String INTRODUCTION = """
             # Compatibility with ZooKeeper 3.9.7
@@ -21,16 +21,16 @@ public final class KnownDifferences {
 
             `paddock compare --seeds 100` sends the same random requests to both servers and accepts only what this list explains. A test does the same for settings.
 
-            **Deleted data stays on disk**, and [operators](permissions.md#operators) can read it \
+            **Deleted data stays on disk**, and [operators](../secure/permissions.md#operators) can read it \
             through the client port for 24 hours. ZooKeeper keeps it in its logs, but serves none. \
-            [Shorten that time](../operate/past.md#retention), or [purge it](../operate/past.md#purge-deleted-data).
+            [Shorten that time](../recover/undo.md#retention), or [purge it](../recover/undo.md#purge-deleted-data).
             """;
 
     private static final String MISSING = """
 
             ## Missing features
 
-            [`paddock migrate check`](../operate/migrate.md#the-check) names those that your configuration uses, and lists those whose use it cannot see. *Rejected* means that the server does not start, and names the setting.
+            [`paddock migrate check`](migrate.md#the-check) names those that your configuration uses, and lists those whose use it cannot see. *Rejected* means that the server does not start, and names the setting.
 
             | feature of ZooKeeper | in Paddock |
             |---|---|
@@ -47,13 +47,13 @@ public final class KnownDifferences {
             | `logback.xml` | ignored: use `log4j2.properties` |
             | the admin commands `initial_configuration` and `system_properties` | absent, because they show secrets |
             | JMX beans for connections, and attributes that can be set | absent |
-            | `zkTxnLogToolkit.sh`, `zkSnapShotToolkit.sh`, `zkSnapshotComparer.sh`, `zkSnapshotRecursiveSummaryToolkit.sh` | absent, because the files belong to Raft and RocksDB: use [the shell's `log`](../operate/past.md), or [convert a backup](../operate/backups.md#restore-on-zookeeper) for these tools |
+            | `zkTxnLogToolkit.sh`, `zkSnapShotToolkit.sh`, `zkSnapshotComparer.sh`, `zkSnapshotRecursiveSummaryToolkit.sh` | absent, because the files belong to Raft and RocksDB: use [the shell's `log`](../recover/undo.md), or [convert a backup](../recover/backups.md#restore-on-zookeeper) for these tools |
             | Windows and the `.cmd` scripts | absent |
-            | the server classes | absent; `paddock-testing` has a [`ZooKeeperServerEmbedded`](../learn/testing.md#zookeepers-embedded-server) |
+            | the server classes | absent; `paddock-testing` has a [`ZooKeeperServerEmbedded`](../start/clients.md#zookeepers-embedded-server) |
 
             ## ZooKeeper 3.10
 
-            Tests cover the client of 3.10.0, its [`server.N` lines](../operate/ensembles.md#client-ports), and a migration from it and back. These differences come on top of the others:
+            Tests cover the client of 3.10.0, its [`server.N` lines](../deploy/ensemble.md#client-ports), and a migration from it and back. These differences come on top of the others:
 
             | ZooKeeper 3.10 | Paddock |
             |---|---|
@@ -126,7 +126,7 @@ public final class KnownDifferences {
                 && Quoting.unquoted(difference.leftValue()).equals(asSurrogates);
     }
 
-    /** Returns the text of {@code docs/reference/compatibility.md}. */
+    /** Returns the text of {@code docs/zookeeper/compatibility.md}. */
     public static String page() {
         StringBuilder page = new StringBuilder(INTRODUCTION);
         for (KnownDifference.Affected affected : KnownDifference.Affected.values()) {

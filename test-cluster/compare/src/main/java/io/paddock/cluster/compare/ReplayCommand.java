@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
                 "Sends your own traffic to both sides, and compares the replies, the watch events and the final trees.",
         footer = {
             "%nSIDE is zookeeper or paddock (starts one server), zookeeper:3 or paddock:3 (starts an ensemble),",
-            "or host:port[,host:port...] of running servers. See docs/learn/replay.md.",
+            "or host:port[,host:port...] of running servers. See docs/zookeeper/compare.md#replay-your-own-traffic.",
             "%nExit status: 0 alike, 1 different, 2 invalid arguments or files, 3 ended early or unlike the original."
         },
         abbreviateSynopsis = true,

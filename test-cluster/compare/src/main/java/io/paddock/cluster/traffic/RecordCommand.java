@@ -21,7 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "paddock compare record",
         description = "Forwards an application's connections to a server, and records its requests until Ctrl-C.",
-        footer = "%nOnly you can read FILE. Stand-ins replace credentials and data. See docs/learn/replay.md.",
+        footer =
+                "%nOnly you can read FILE. Stand-ins replace credentials and data. See docs/zookeeper/compare.md#replay-your-own-traffic.",
         abbreviateSynopsis = true,
         sortOptions = false)
 public final class RecordCommand implements Subcommand {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class KnownDifferencesTest {
-    private static final Path PAGE = Path.of("..", "..", "docs/reference/compatibility.md");
+    private static final Path PAGE = Path.of("..", "..", "docs/zookeeper/compatibility.md");
 
     @Test
     void thePageListsTheDifferencesThatTheComparisonAccepts() throws IOException {

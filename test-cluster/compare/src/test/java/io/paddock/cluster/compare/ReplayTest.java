@@ -304,7 +304,7 @@ final class ReplayTest {
 
     @Test
     void theManualListsEachRequestAndItsScriptRuns() throws Exception {
-        String page = Files.readString(Path.of("..", "..", "docs/learn/replay.md"));
+        String page = Files.readString(Path.of("README.md"));
         Files.writeString(recording(), page.split("```", -1)[1]);
 
         assertThat(OperationKind.values()).allSatisfy(kind -> assertThat(page).contains("`" + kind.word() + "`"));

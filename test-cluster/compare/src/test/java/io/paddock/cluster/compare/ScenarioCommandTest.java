@@ -121,7 +121,7 @@ final class ScenarioCommandTest {
     void theManualHasAHeadingForEachScenario() throws Exception {
         assertThat(run("--list")).isZero();
 
-        assertThat(Files.readAllLines(Path.of("../../docs/learn/compare.md")))
+        assertThat(Files.readAllLines(Path.of("README.md")))
                 .containsAll(output().lines()
                         .map(line -> "### " + line.split(" ", 2)[0])
                         .toList());

@@ -173,7 +173,7 @@ final class HttpRecipesTest {
     /** Writes the manual's recipes in a language to a file, with these servers and a lease that outlasts a slow election. */
     private String recipes(String language, String file) throws IOException {
         List<String> blocks = Pattern.compile("(?s)```" + language + "\n(.*?)```")
-                .matcher(Files.readString(Path.of("../../docs/reference/http.md")))
+                .matcher(Files.readString(Path.of("../../docs/data/http.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

@@ -71,7 +71,7 @@ final class DamagedStoreTest {
                     .contains("Paddock cannot start: the store is damaged", "the newest backup, " + newest);
             assertThat(ownFile(server, "CURRENT")).hasContent("damaged");
 
-            restoreOnEmptyServers("standalone-store.md", ensemble, backup);
+            restoreOnEmptyServers("a-standalone-store-is-corrupt", ensemble, backup);
         }
     }
 
@@ -90,12 +90,13 @@ final class DamagedStoreTest {
             for (ServerProcess server : ensemble.servers()) {
                 awaitLog(server, 0, "no server can replace the corrupt store");
             }
-            assertThat(RecoverTool.recover(ensemble.server(1), 0)).contains("runbooks/all-stores-corrupt.md");
+            assertThat(RecoverTool.recover(ensemble.server(1), 0))
+                    .contains("docs/recover/servers.md#all-stores-are-corrupt");
             for (ServerProcess server : ensemble.servers()) {
                 server.stop();
             }
 
-            restoreOnEmptyServers("all-stores-corrupt.md", ensemble, backup);
+            restoreOnEmptyServers("all-stores-are-corrupt", ensemble, backup);
 
             FaultTrial.assertEqualDigests(ensemble);
         });
@@ -128,7 +129,7 @@ final class DamagedStoreTest {
             Path kept = leader.dataFolder().resolve("damaged");
             assertThat(kept.resolve(leader.dataFolder().relativize(table))).exists();
             assertKeptItsVote(leader);
-            try (Runbook runbook = new Runbook("corrupt-files.md")) {
+            try (Runbook runbook = new Runbook("one-server-has-corrupt-files")) {
                 runbook.awaitHealthy(leader);
             }
             FaultTrial.assertEqualDigests(ensemble);

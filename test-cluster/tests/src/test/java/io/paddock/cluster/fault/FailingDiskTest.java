@@ -118,7 +118,7 @@ final class FailingDiskTest {
                 leader.awaitServing(soon());
                 workload.awaitRounds(ROUNDS, soon());
                 FaultTrial.assertNothingLost(ensemble, workload);
-                try (Runbook runbook = new Runbook("failed-disk.md")) {
+                try (Runbook runbook = new Runbook("a-disk-fails")) {
                     runbook.awaitHealthy(leader);
                 }
             }

@@ -100,7 +100,7 @@ final class LostDataTest {
         replaceDisk(leader);
 
         assertThat(read(leader, "/large-29")).isEqualTo(large);
-        try (Runbook runbook = new Runbook("lost-disk.md")) {
+        try (Runbook runbook = new Runbook("one-server-has-lost-its-disk")) {
             runbook.awaitNext(
                     leader, report -> report.contains("The ensemble serves clients, and can lose 1 more server."));
         }

@@ -94,7 +94,8 @@ final class MixedHistoriesTest {
             alone.awaitServing(soon());
             String backup = alone.dataFolder().resolveSibling("new.snapshot").toString();
 
-            try (Runbook runbook = new Runbook("split-ensemble.md", Map.of("FILE", backup, "N", "2", "PATH", "/new"))) {
+            try (Runbook runbook = new Runbook(
+                    "two-ensembles-serve-different-trees", Map.of("FILE", backup, "N", "2", "PATH", "/new"))) {
                 assertThat(runbook.next(alone)).contains("Saved ");
                 assertThat(runbook.next(old)).contains("--from 1 " + old.config());
                 assertThat(runbook.confirmNext(alone)).contains("Recovered");

@@ -43,8 +43,8 @@ final class RecoverTest {
             replaced.stop();
             Operator.awaitOutage(last);
 
-            try (Runbook lostQuorum = new Runbook("lost-quorum.md");
-                    Runbook returning = new Runbook("fenced-server.md")) {
+            try (Runbook lostQuorum = new Runbook("a-majority-is-gone");
+                    Runbook returning = new Runbook("a-server-is-fenced")) {
                 assertThat(lostQuorum.awaitNext(last, output -> output.contains("--from")))
                         .contains("Removed: servers 2, 3", "--from 1 " + last.config());
                 assertThat(lostQuorum.confirmNext(last)).contains("Recovered");
@@ -129,7 +129,7 @@ final class RecoverTest {
             Files.move(mark, server.dataFolder().resolveSibling("flushed"));
             ServerJvm.start(server);
             assertRejectsItsLog(server);
-            try (Runbook runbook = new Runbook("standalone-log.md")) {
+            try (Runbook runbook = new Runbook("a-standalone-log-is-corrupt")) {
                 assertThat(runbook.next(server)).contains("--from 1 " + server.config());
                 runbook.confirmNext(server);
                 server.start();
@@ -156,7 +156,7 @@ final class RecoverTest {
 
             assertKept(ensemble);
             assertThat(logOf(server)).contains("truncating them");
-            try (Runbook runbook = new Runbook("standalone-log.md")) {
+            try (Runbook runbook = new Runbook("a-standalone-log-is-corrupt")) {
                 runbook.skipTo("shell health");
                 runbook.awaitHealthy(server);
             }
@@ -201,7 +201,7 @@ final class RecoverTest {
                     observer.start();
                     awaitLog(observer, 0, "this server is out of service");
 
-                    try (Runbook runbook = new Runbook("fenced-server.md")) {
+                    try (Runbook runbook = new Runbook("a-server-is-fenced")) {
                         assertThat(runbook.confirmNext(observer)).contains("fenced", "Recovered");
 
                         assertKept(ensemble);
@@ -212,7 +212,7 @@ final class RecoverTest {
 
     private static void assertRejectsItsLog(ServerProcess server) throws Exception {
         assertThat(server.awaitExit(soon())).isEqualTo(NOT_STARTED);
-        assertThat(logOf(server)).contains("the log is damaged", "runbooks/standalone-log.md");
+        assertThat(logOf(server)).contains("the log is damaged", "docs/recover/servers.md#a-standalone-log-is-corrupt");
     }
 
     private static void loseAllLogs(LocalEnsemble ensemble) throws Exception {

@@ -4,11 +4,10 @@ import static io.paddock.cluster.fault.FaultTrial.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.manual.ManualSection;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Map;
 import java.util.Queue;
@@ -17,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs the {@code paddock shell} and {@code paddock recover} commands of a runbook in the order of its page. The test
+ * Runs the {@code paddock shell} and {@code paddock recover} commands of a runbook in the order of its steps. The test
  * does the steps between them. Closing fails if it has left out a command.
  */
 public final class Runbook implements AutoCloseable {
@@ -30,7 +29,7 @@ public final class Runbook implements AutoCloseable {
     private final Map<String, String> placeholders;
     private final Queue<String> commands = new ArrayDeque<>();
 
-    /** Reads the page with this file name. */
+    /** Reads the section with this anchor in {@code docs/recover/servers.md}. */
     public Runbook(String name) throws IOException {
         this(name, Map.of());
     }
@@ -39,7 +38,7 @@ public final class Runbook implements AutoCloseable {
     Runbook(String name, Map<String, String> placeholders) throws IOException {
         this.name = name;
         this.placeholders = placeholders;
-        COMMAND.matcher(Files.readString(Path.of("..", "..", "docs/operate/runbooks", name)))
+        COMMAND.matcher(new ManualSection("docs/recover/servers.md#" + name).text())
                 .results()
                 .forEach(found -> commands.add(found.group(1)));
     }
@@ -73,14 +72,14 @@ public final class Runbook implements AutoCloseable {
         assertThat(awaitNext(server, PROBLEM.asPredicate().negate())).contains("The ensemble serves clients");
     }
 
-    /** Follows a jump of the page to the command with this beginning. */
+    /** Follows a jump of the runbook to the command with this beginning. */
     void skipTo(String beginning) {
         while (!commands.element().startsWith(beginning)) {
             commands.remove();
         }
     }
 
-    /** Both programs get the server's own address or configuration instead of the page's. */
+    /** Both programs get the server's own address or configuration instead of the runbook's. */
     private String run(String command, ServerProcess server) throws IOException, InterruptedException {
         String[] words = Stream.of(
                         command.replaceAll(" -s HOST:PORT| zoo\\.cfg", "").split(" ", -1))

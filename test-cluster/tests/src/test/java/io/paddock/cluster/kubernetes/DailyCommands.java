@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * The program that installs the chart with one file of values, and runs the commands of {@code docs/operate/kubernetes.md}. It
+ * The program that installs the chart with one file of values, and runs the commands of {@code docs/deploy/kubernetes.md}. It
  * needs the same namespaces as {@link Scenarios}. Its arguments are a directory for all files, and the name of the values.
  */
 final class DailyCommands {

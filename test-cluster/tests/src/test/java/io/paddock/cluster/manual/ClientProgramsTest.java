@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the programs of docs/learn/clients.md. They share one scenario, so that the server restarts only once. */
+/** Runs the programs of docs/start/clients.md. They share one scenario, so that the server restarts only once. */
 @Tag("surface")
 @Tag("release")
 final class ClientProgramsTest {

@@ -72,7 +72,7 @@ final class ClientRunbooksTest {
                             "the flood leads",
                             () -> shell.run("top", "-n", "1").matches("(?s).*\\d{3} .* /carts.*digest:shop.*"));
 
-            follow("flooding-client.md", UnaryOperator.identity());
+            follow("a-client-floods-the-ensemble", UnaryOperator.identity());
 
             assertThat(flood.disconnections()).isZero();
         }
@@ -104,7 +104,7 @@ final class ClientRunbooksTest {
                     + Long.toHexString(
                             holder.getZookeeperClient().getZooKeeper().getSessionId());
 
-            follow("stuck-lock.md", line -> line.replaceFirst("0x\\w+", session));
+            follow("a-lock-is-stuck", line -> line.replaceFirst("0x\\w+", session));
 
             assertThat(acquired.get()).isTrue();
         }
@@ -152,7 +152,7 @@ final class ClientRunbooksTest {
         try (OfficialClient intruder = logIn("shop:leaked")) {
             intruder.zookeeper().getData("/shop/prices", false, null);
 
-            follow("leaked-password.md", line -> line.replace("new-password", password.toString()));
+            follow("a-password-has-leaked", line -> line.replace("new-password", password.toString()));
 
             assertThatThrownBy(() -> intruder.zookeeper().getData("/shop/prices", false, null))
                     .isInstanceOf(KeeperException.NoAuthException.class);
@@ -174,16 +174,16 @@ final class ClientRunbooksTest {
     }
 
     private static void follow(String name, UnaryOperator<String> adapt) throws IOException {
-        Path file = Path.of("..", "..", "docs/operate/runbooks", name);
-        String page = Files.readString(file);
+        ManualSection section = new ManualSection("docs/recover/clients.md#" + name);
+        String page = section.text();
         String actual = STEP.matcher(page)
                 .replaceAll(step -> Matcher.quoteReplacement(step.group(1).replaceFirst("0x\\w+", adapt.apply("0x0"))
                         + run(adapt.apply(step.group(2))).replaceAll("(?m)^(?=.)", "   ")));
         if (Boolean.getBoolean("golden.rewrite")) {
-            Files.writeString(file, actual);
+            section.rewrite(actual);
         }
         assertThat(STEP.matcher(page).results()).hasSizeGreaterThan(3);
-        assertThat(masked(actual)).isEqualTo(masked(Files.readString(file)));
+        assertThat(masked(actual)).isEqualTo(masked(section.text()));
     }
 
     /** Leaves out the problems of this machine's disk, and the remark on sessions that another test has abandoned. */

@@ -56,7 +56,7 @@ final class TemporaryServerTest {
     @CsvSource({"python, /usr/bin/python3", "bash, bash"})
     void theRecipesOfTheManualWriteAndLeaveNothing(String language, String program) throws Exception {
         Clients.require("kazoo", List.of("/usr/bin/python3", "-c", "import kazoo"));
-        String recipe = recipes(language, "docs/learn/testing.md").getFirst();
+        String recipe = recipes(language, "docs/start/clients.md").getFirst();
 
         Process test = start(program, "-c", recipe);
 
@@ -68,7 +68,7 @@ final class TemporaryServerTest {
     /** One temporary server serves both recipes. The program of the first ends its watch. */
     @Test
     void theRecipesForWatchedFilesWork() throws Exception {
-        List<String> recipes = recipes("bash", "docs/operate/reload.md");
+        List<String> recipes = recipes("bash", "docs/data/reload.md");
         Path systemctl = Files.writeString(
                 directory.resolve("systemctl"), "#!/bin/sh\necho \"$*: $(cat shop.json)\" >reloaded; kill $PPID\n");
         assertThat(systemctl.toFile().setExecutable(true)).isTrue();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/learn/tutorial.md in the release archive, and compares their output with the page.
+ * Runs the commands of docs/start/tutorial.md in the release archive, and compares their output with the page.
  *
  * <p>A first line {@code ...} stands for any lines. A block without a command is further output of the watch.
  */
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("release")
 @Tag("timed")
 final class TutorialTest {
-    private static final Path PAGE = Path.of("..", "..", "docs/learn/tutorial.md");
+    private static final Path PAGE = Path.of("..", "..", "docs/start/tutorial.md");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```console\n(.*?)^```$");
     private static final Pattern PROMPT = Pattern.compile("(?m)^(?=\\$ )");
     private static final Pattern CLIENT_PORT = Pattern.compile(":218([123])");

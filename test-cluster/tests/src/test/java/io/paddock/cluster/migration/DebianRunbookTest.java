@@ -119,7 +119,7 @@ final class DebianRunbookTest {
     }
 
     private static List<String> commandsForTheService() throws IOException {
-        List<String> commands = Files.readAllLines(CHECKOUT.resolve("docs/operate/migrate.md")).stream()
+        List<String> commands = Files.readAllLines(CHECKOUT.resolve("docs/zookeeper/migrate.md")).stream()
                 .dropWhile(line -> !line.equals("## Run Paddock as a service"))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/operate/migrate.md on a Kafka that its own scripts have started. No package registry has those
+ * Runs the commands of docs/zookeeper/migrate.md on a Kafka that its own scripts have started. No package registry has those
  * scripts, so {@code KAFKA_HOME} must name an archive or a checkout of Kafka 3.9. The jars come from Maven.
  */
 @Tag("release")
@@ -125,7 +125,7 @@ final class KafkaMigrationTest {
     }
 
     private static List<String> commandsOfThePage() throws IOException {
-        List<String> commands = Files.readAllLines(CHECKOUT.resolve("docs/operate/migrate.md")).stream()
+        List<String> commands = Files.readAllLines(CHECKOUT.resolve("docs/zookeeper/migrate.md")).stream()
                 .dropWhile(line -> !line.equals("## Migrate from Kafka's ZooKeeper"))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of docs/operate/migrate.md with the scripts of the release archive, on three machines under load. */
+/** Runs the commands of docs/zookeeper/migrate.md with the scripts of the release archive, on three machines under load. */
 final class MigratePageTest {
-    private static final Path PAGE = Path.of("..", "..", "docs/operate/migrate.md");
+    private static final Path PAGE = Path.of("..", "..", "docs/zookeeper/migrate.md");
     private static final Pattern COMMAND = Pattern.compile("(?m)^ {4,}(bin/paddock migrate (\\w+) .*)$");
     private static final String CONFIG = "/etc/zookeeper/zoo.cfg";
     private static final String STOP = "sudo systemctl stop zookeeper";

@@ -39,11 +39,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Writes each setting in many ways, and lets ZooKeeper's classes judge. Paddock must predict ZooKeeper's value, and have the
- * same one unless docs/reference/compatibility.md explains the difference and the migration lists it.
+ * same one unless docs/zookeeper/compatibility.md explains the difference and the migration lists it.
  */
 @Isolated
 final class SettingsDifferentialTest {
-    private static final Path PAGE = Path.of("..", "..", "docs/reference/compatibility.md");
+    private static final Path PAGE = Path.of("..", "..", "docs/zookeeper/compatibility.md");
     private static final ZooKeeperClasses ZOOKEEPER = new ZooKeeperClasses();
     private static final Map<String, String> FILES =
             Map.of("/d/myid", "1", "/password", "x", "/dynamic", "server.1=127.0.0.1:1:2");

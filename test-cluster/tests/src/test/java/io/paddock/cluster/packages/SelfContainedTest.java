@@ -335,7 +335,7 @@ final class SelfContainedTest {
         String libstdcxx =
                 succeed(List.of("sh", "-c", script, home.toString(), "GLIBCXX")).strip();
 
-        assertThat(Files.readString(home.resolve("docs/operate/install.md")))
+        assertThat(Files.readString(home.resolve("docs/deploy/install.md")))
                 .contains(glibc.replace("GLIBC_", "glibc ") + " ", "`" + libstdcxx + "`");
     }
 

@@ -9,6 +9,7 @@ import io.paddock.clients.OperatorSecret;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.manual.ManualSection;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import io.paddock.past.PastRecord;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses the shell's commands for the past with the default rule for operators, as a reader of the data directory. */
 final class RestoreTest {
-    private static final Path RUNBOOK = Path.of("..", "..", "docs/operate/runbooks", "deleted-subtree.md");
+    private static final ManualSection RUNBOOK = new ManualSection("docs/recover/undo.md#somebody-deleted-a-subtree");
     private static final Pattern STEP = Pattern.compile("(?m)^\\$ bin/shell.sh (.*)\n((?:(?!\\$ |```).*\n)*)");
     private static final Pattern HEX = Pattern.compile("0x\\p{XDigit}+");
 
@@ -100,8 +101,7 @@ final class RestoreTest {
         deploy.run(
                 "-c",
                 "create /shop; create /shop/db 10.0.0.7; create /shop/orders; create -s /shop/orders/o- book; rm -r /shop");
-        List<MatchResult> steps =
-                STEP.matcher(Files.readString(RUNBOOK)).results().toList();
+        List<MatchResult> steps = STEP.matcher(RUNBOOK.text()).results().toList();
         Map<String, String> actual = new HashMap<>();
 
         for (MatchResult step : steps) {

@@ -34,7 +34,7 @@ final class LinksTest {
     @Test
     void everyPageThatCodeOrConfigurationNamesExists() throws IOException {
         List<String> broken = new ArrayList<>();
-        for (Path file : files(".*\\.(java|sh|cfg|options|yaml|xml)")) {
+        for (Path file : files(".*\\.(java|sh|cfg|options|yaml|xml|tpl)")) {
             broken.addAll(brokenLinks(file, MENTION, ROOT));
         }
 
@@ -44,7 +44,7 @@ final class LinksTest {
     @Test
     void theIndexListsEveryPage() throws IOException {
         Path docs = ROOT.resolve("docs");
-        List<String> links = files(".*/docs/(learn|operate|reference|internals)/[^/]+\\.md").stream()
+        List<String> links = files(".*/docs/[^/]+/[^/]+\\.md").stream()
                 .map(page -> "](" + docs.relativize(page) + ")")
                 .toList();
 

@@ -20,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Follows {@code docs/operate/runbooks/fatal-entry.md}, with a log of 0.1.0 that has a create whose ACL expands to 180 MB. */
+/** Follows {@code docs/recover/servers.md#an-entry-stops-every-server}, with a log of 0.1.0 that has a create whose ACL expands to 180 MB. */
 final class FatalEntryTest {
 
     private static final Pattern REPORT = Pattern.compile(
@@ -45,7 +45,7 @@ final class FatalEntryTest {
                 ensemble.awaitServing();
 
                 assertRecovered(ensemble, data.lines("tree"));
-                try (Runbook runbook = new Runbook("fatal-entry.md")) {
+                try (Runbook runbook = new Runbook("an-entry-stops-every-server")) {
                     assertThat(runbook.next(ensemble.server(1)).lines())
                             .filteredOn(line -> line.matches("\\S+ +[\\d.]+ +[\\d.]+"))
                             .hasSize(3);

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Formats a report as one page that has no scripts and loads nothing. Owned by one thread; used once. */
 final class HtmlReport {
-    private static final String BACKGROUND = "docs/learn/zab-and-raft.md";
+    private static final String BACKGROUND = "docs/zookeeper/compare.md";
 
     private final Markup page = new Markup();
     private final Report report;

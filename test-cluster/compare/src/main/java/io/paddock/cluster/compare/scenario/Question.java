@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * The points in which two correct systems may differ, those with the gravest effect on an application first. Each
- * explanation summarizes a part of docs/learn/zab-and-raft.md.
+ * explanation summarizes a part of docs/zookeeper/compare.md#zab-and-raft.
  */
 enum Question {
     STALE_SYNC(
