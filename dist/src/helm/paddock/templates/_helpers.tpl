@@ -80,7 +80,7 @@ client.certReload=true
 {{- end }}
 {{- if .Values.tls.betweenServers }}
 {{- if not .Values.tls.peerSecretName }}
-{{- fail "Set tls.peerSecretName to a certificate of a separate CA; otherwise a client could connect as a server. If the ensemble already runs with TLS between its servers, also set tls.peerCaChange=trust, and follow docs/deploy/kubernetes.md#leave-a-shared-ca." }}
+{{- fail "Set tls.peerSecretName to a certificate of a separate CA; otherwise a client could connect as a server. If the ensemble already runs with TLS between its servers, also set tls.peerCaChange=trust, and follow docs/change/upgrade.md#leave-a-shared-ca." }}
 {{- end }}
 sslQuorum=true
 {{- end }}

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,9 +44,9 @@ class SettingsPageTest {
 
             ## ZooKeeper's settings
 
-            The last column matters for a [migration](../zookeeper/migrate.md): ZooKeeper reads some settings only from the file, and some only from a system property. It also ignores a line with `zookeeper.` in front or in another letter case, which Paddock accepts. Paddock also accepts a byte-order mark, and quotes or a comment around a value. If any of these may widen access, or changes `dataDir` or `dataLogDir`, the server does not start, and prints the line to write instead. Typographic quotes and invisible characters around a value are errors.
+            The last column matters for a [migration](../zookeeper/migrate.md). Unless it states otherwise, ZooKeeper reads the setting from the file or from `-Dzookeeper.NAME`. ZooKeeper ignores a line with `zookeeper.` in front or in another letter case, which Paddock accepts. Paddock also accepts a byte-order mark, and quotes or a comment around a value. If any of these may widen access, or changes `dataDir` or `dataLogDir`, the server does not start, and prints the line to write instead. Typographic quotes and invisible characters around a value are errors.
 
-            | setting | default | values | meaning | ZooKeeper reads it from |
+            | setting | default | values | meaning | in ZooKeeper |
             |---|---|---|---|---|
             """;
     private static final String IGNORED = """
@@ -221,19 +222,22 @@ class SettingsPageTest {
 
     private static String place(SettingDefinition row) {
         String place = switch (row.place()) {
-            case FILE -> "the file";
-            case BOTH -> "the file or `-Dzookeeper.NAME`";
-            case BARE -> "`-DNAME`";
-            case ANYWHERE -> "the file, `-Dzookeeper.NAME` or `-DNAME`";
+            case FILE -> "file only";
+            case BOTH -> "";
+            case BARE -> "`-DNAME` only";
+            case ANYWHERE -> "also `-DNAME`";
             case NOWHERE -> "nowhere";
         };
-        return place
-                + row.trait(Trait.EXACT)
-                        .map(word -> "; only exactly `" + word + "` counts")
-                        .orElse("")
-                + row.trait(Trait.DEFAULT)
-                        .map(value -> "; its default is " + value)
-                        .orElse("");
+        return Stream.of(
+                        place,
+                        row.trait(Trait.EXACT)
+                                .map(word -> "only exactly `" + word + "` counts")
+                                .orElse(""),
+                        row.trait(Trait.DEFAULT)
+                                .map(value -> "its default is " + value)
+                                .orElse(""))
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     @ParameterizedTest
