@@ -48,6 +48,14 @@ public record Acl(List<AclEntry> entries) {
         return this == OPEN;
     }
 
+    /** Returns whether this equals {@link #OPEN}. Each write asks several times, and comparing the lists is slow. */
+    public boolean equalsOpen() {
+        return isOpen()
+                || (entries.size() == 1
+                        && entries.getFirst().permissions() == Permission.ALL
+                        && entries.getFirst().equals(OPEN.entries.getFirst()));
+    }
+
     /** Returns whether an entry contains the hash of a password. */
     public boolean hasHashes() {
         return entries.stream().anyMatch(entry -> entry.scheme().equals(AclScheme.DIGEST));

@@ -157,7 +157,7 @@ public final class Cost {
 
     /** Compares by value, because an ACL that equals {@link Acl#OPEN} becomes that object when it is read from a cache. */
     static long ofAcl(Acl acl) {
-        return acl.isOpen() || acl.equals(Acl.OPEN) ? 0 : acl.heapBytes();
+        return acl.equalsOpen() ? 0 : acl.heapBytes();
     }
 
     /** Returns the cost of checking an ACL, and of passing it on with a change. */

@@ -50,7 +50,10 @@ final class QuotaAccounting {
     /** The quotas that the entry has used, by their subtrees. */
     private final Map<String, Quota> quotas = new HashMap<>();
 
-    /** The last look-up among the published quotas. A write asks twice: for the check, and for the count. */
+    /**
+     * The last look-up among the published quotas, which holds for all paths from {@link #lastFloor} to this one. A write
+     * asks twice, and the next ones are mostly in the same subtree.
+     */
     private String lastPath = NONE;
 
     private String lastFloor = NONE;
@@ -78,13 +81,16 @@ final class QuotaAccounting {
             return count == 0 && dataBytes == 0 && before.equals(after);
         }
 
+        private boolean isOfAcl() {
+            return count == 0 && !after.equals(before);
+        }
+
         private long bytes(String path, boolean isStrict) {
-            return isStrict
-                    ? dataBytes
-                            + count * StrictSize.withoutData(path, owner, Acl.NONE)
-                            + StrictSize.of(after)
-                            - StrictSize.of(before)
-                    : dataBytes;
+            if (!isStrict) {
+                return dataBytes;
+            }
+            long ofZnodes = count == 0 ? 0 : count * StrictSize.withoutData(path, owner, Acl.NONE);
+            return dataBytes + ofZnodes + StrictSize.of(after) - StrictSize.of(before);
         }
     }
 
@@ -206,8 +212,7 @@ final class QuotaAccounting {
         if (usage.exists()) {
             QuotaText used = text.of(usage);
             boolean isStrict = knowsStrict && used.isStrict();
-            boolean isOfAcl = growth.count() == 0 && !growth.after().equals(growth.before());
-            if (isStrict || !isOfAcl) {
+            if (isStrict || !growth.isOfAcl()) {
                 QuotaText next = used.plus(growth.count(), growth.bytes(path, isStrict));
                 rewrite(usage, next);
                 text.remember(usage, next);
@@ -244,7 +249,7 @@ final class QuotaAccounting {
     }
 
     private String floor(String path) {
-        if (!path.equals(lastPath)) {
+        if (path.compareTo(lastPath) > 0 || path.compareTo(lastFloor) < 0) {
             lastPath = path;
             lastFloor = published.floor(path);
         }

@@ -24,9 +24,27 @@ public final class QuotaText {
 
     private final long count;
     private final long bytes;
-    private final SortedMap<String, Long> others;
+    private final Others others;
+
+    /** The further pairs, as a request needs them. They stay the same while a usage changes. */
+    private record Others(String text, long countHardLimit, long bytesHardLimit, boolean isStrict) {
+        static Others of(SortedMap<String, Long> pairs) {
+            StringBuilder text = new StringBuilder(pairs.isEmpty() ? "" : "=");
+            pairs.forEach(
+                    (name, number) -> text.append(';').append(name).append('=').append(number));
+            return new Others(
+                    text.toString(),
+                    pairs.getOrDefault(COUNT_HARD, -1L),
+                    pairs.getOrDefault(BYTES_HARD, -1L),
+                    pairs.containsKey(STRICT));
+        }
+    }
 
     private QuotaText(long count, long bytes, SortedMap<String, Long> others) {
+        this(count, bytes, Others.of(others));
+    }
+
+    private QuotaText(long count, long bytes, Others others) {
         this.count = count;
         this.bytes = bytes;
         this.others = others;
@@ -119,12 +137,12 @@ public final class QuotaText {
 
     /** Returns the hard limit of the number of znodes. */
     public long countHardLimit() {
-        return others.getOrDefault(COUNT_HARD, -1L);
+        return others.countHardLimit();
     }
 
     /** Returns the hard limit of the bytes of data. */
     public long bytesHardLimit() {
-        return others.getOrDefault(BYTES_HARD, -1L);
+        return others.bytesHardLimit();
     }
 
     /**
@@ -132,7 +150,7 @@ public final class QuotaText {
      * znodes, and its hard limits apply whatever the settings of a server are.
      */
     public boolean isStrict() {
-        return others.containsKey(STRICT);
+        return others.isStrict();
     }
 
     /** Returns this usage with more znodes and bytes. */
@@ -160,14 +178,6 @@ public final class QuotaText {
 
     @Override
     public String toString() {
-        StringBuilder text =
-                new StringBuilder("count=").append(count).append(",bytes=").append(bytes);
-        if (!others.isEmpty()) {
-            text.append('=');
-        }
-        for (Map.Entry<String, Long> pair : others.entrySet()) {
-            text.append(';').append(pair.getKey()).append('=').append(pair.getValue());
-        }
-        return text.toString();
+        return "count=" + count + ",bytes=" + bytes + others.text();
     }
 }

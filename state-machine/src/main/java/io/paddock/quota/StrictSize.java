@@ -27,6 +27,6 @@ public final class StrictSize {
 
     /** Compares by value, because an ACL that equals {@link Acl#OPEN} becomes that object when it is read from a cache. */
     public static long of(Acl acl) {
-        return acl.equals(Acl.OPEN) ? 0 : acl.heapBytes();
+        return acl.equalsOpen() ? 0 : acl.heapBytes();
     }
 }

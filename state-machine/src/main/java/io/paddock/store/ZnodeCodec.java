@@ -93,7 +93,7 @@ final class ZnodeCodec {
     }
 
     private static void encodeAcl(Acl acl, RecordWriter out) {
-        if (acl.equals(Acl.OPEN)) {
+        if (acl.equalsOpen()) {
             out.putByte(0);
             return;
         }
