@@ -184,8 +184,10 @@ final class ShellOptions {
 
     /** Under TLS, {@code --operator} needs an address and a certificate before the server can name its secret. */
     private Optional<ProfileFile.Section> localProfile(Profile selected) {
-        boolean hasOwnSettings = !selected.equals(Profile.NONE) || parsed.has("--client-configuration");
-        return parsed.has("--operator") && !hasOwnSettings ? ProfileFile.ofLocalServer(environment) : Optional.empty();
+        // In this order, because linking a record's equals takes a tenth of a short command.
+        return parsed.has("--operator") && !parsed.has("--client-configuration") && selected.equals(Profile.NONE)
+                ? ProfileFile.ofLocalServer(environment)
+                : Optional.empty();
     }
 
     /** The user may have named a port without TLS. */
