@@ -41,6 +41,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
     private final RequestThreads threads = new RequestThreads();
     private final Limits limits;
     private final Routes routes = new Routes();
+    private final ResentWrites resent = new ResentWrites();
     private volatile Optional<Backend> served = Optional.empty();
 
     @GuardedBy("this")
@@ -109,6 +110,7 @@ public final class HttpApi implements HttpService, AutoCloseable {
                 return document(request);
             }
             Route route = routes.find(request.method(), request.path());
+            resent.check(request);
             Backend server = served.orElseThrow(() -> unavailable("this server is starting"));
             Sessions.Key key = key(server, request);
             if (route.operation().isStream() && !(server.changes().isReady() && server.isServing())) {

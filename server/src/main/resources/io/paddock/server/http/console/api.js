@@ -92,9 +92,9 @@ function authorization(text) {
 /**
  * @param {string} method
  * @param {string} path
- * @param {{body?: BodyInit, json?: object, headers?: object, signal?: AbortSignal, as?: string, isFile?: boolean, isSlow?: boolean}} options
+ * @param {{body?: BodyInit, json?: object, headers?: object, signal?: AbortSignal, as?: string, isFile?: boolean, isSlow?: boolean, isWrite?: boolean}} options
  */
-async function send(method, path, {body, json, headers = {}, signal, as = credentials, isFile = false, isSlow = isFile} = {}) {
+async function send(method, path, {body, json, headers = {}, signal, as = credentials, isFile = false, isSlow = isFile, isWrite = false} = {}) {
   // A browser would resolve these names, and send the request to another znode.
   if (/\/\.\.?(?:\/|$)/.test(path.split('?')[0])) {
     throw new Failure('A znode cannot be named “.” or “..”.');
@@ -110,6 +110,8 @@ async function send(method, path, {body, json, headers = {}, signal, as = creden
       headers: {
         ...(as === CERTIFICATE ? {} : {Authorization: authorization(as)}),
         'X-Requested-With': 'Paddock console',
+        // A browser repeats a request by itself if its connection ends. The server rejects the second one with this name.
+        ...(isWrite ? {'X-Send-Once': crypto.getRandomValues(new Uint32Array(4)).join('-')} : {}),
         ...((body ?? json) === undefined ? {} : {'Content-Type': type}),
         ...headers,
       },
@@ -133,7 +135,9 @@ async function send(method, path, {body, json, headers = {}, signal, as = creden
 async function failureIn(response) {
   if (response.headers.get('Content-Type') === 'application/json') {
     const {error, message, step} = await response.json();
-    return Object.assign(new RequestFailure(response.status, error, sentence(message)), {step});
+    return error === 'Resent'
+      ? new RequestFailure(0, 'ConnectionLoss', 'The reply of the server was lost.')
+      : Object.assign(new RequestFailure(response.status, error, sentence(message)), {step});
   }
   return response.status >= 500
     ? new RequestFailure(0, 'ConnectionLoss', 'The server does not answer.')
@@ -205,7 +209,7 @@ export async function ask(method, path, options = {}) {
 export async function write(method, path, options = {}) {
   const report = watchRequest();
   try {
-    return await ask(method, path, options);
+    return await ask(method, path, {...options, isWrite: true});
   } catch (failure) {
     if (failure.status === 0) {
       failure.message += ' The change may or may not have been made: check that before you repeat it.';

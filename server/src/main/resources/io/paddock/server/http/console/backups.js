@@ -21,7 +21,7 @@ export function backupsSection(signal) {
         show(await write('POST', 'backups'));
         notify('Saving a backup');
       } catch (failure) {
-        fail('No backup was begun', failure);
+        fail('The server has not confirmed the backup', failure);
       }
     };
     const fetchOne = async () => {

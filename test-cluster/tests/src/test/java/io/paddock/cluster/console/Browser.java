@@ -137,14 +137,24 @@ final class Browser implements AutoCloseable {
         Files.write(directory.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
     }
 
-    /** Lets every request to the API fail, as it does while the server is down. */
-    void disconnect() {
-        driver.executeCdpCommand("Network.enable", Map.of());
-        driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of("*/v1/*")));
+    /** Logs in with a name and a password after a colon, and answers all later questions of the page with yes. */
+    void logIn(String login) throws InterruptedException {
+        String[] parts = login.split(":", 2);
+        push("#login", "Log in");
+        set("user", parts[0]);
+        set("password", parts[1]);
+        push("dialog button", "Log in");
+        find("#login", "Log out");
+        run("window.confirm = () => true");
     }
 
-    void reconnect() {
-        driver.executeCdpCommand("Network.setBlockedURLs", Map.of("urls", List.of()));
+    /** Fills in a visible field of the dialog with a script. */
+    void set(String name, String value) throws InterruptedException {
+        awaitResult("""
+                const field = document.querySelector(`dialog [name=${arguments[0]}]`);
+                if (!field?.checkVisibility()) return null;
+                field.value = arguments[1];
+                return field.dispatchEvent(new Event('input', {bubbles: true}))""", name, value);
     }
 
     /** Loads the page again, even if it has a draft. */

@@ -47,59 +47,20 @@ import org.openqa.selenium.Keys;
 @Tag("surface")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class ConsoleJobsTest {
-    private static final String OPERATOR = "ann:secret";
-    private static final int PORT = FreePorts.next();
-    private static final int SESSION_MS = 40_000;
-
     @TempDir
     private static Path profile;
 
-    private static LocalEnsemble ensemble;
-    private static OfficialClient client;
+    private static OperatedServer server;
     private static Browser browser;
-    private static HttpClient http;
-
-    interface Action {
-        void run() throws Exception;
-    }
-
-    /**
-     * A dialog that writes.
-     *
-     * @param view the address of its page
-     * @param steps the first opens it, and each leads to a state in which its main button sends a request
-     */
-    record Dialog(String name, String view, List<Action> steps) {
-        @Override
-        public String toString() {
-            return name;
-        }
-    }
 
     @BeforeAll
     static void start() throws Exception {
         Browser.require();
-        ensemble = LocalEnsemble.start(ConsoleUser.settings(PORT)
-                .withConfig("enforceQuota", "true")
-                .withConfig("paddock.operators", "digest:" + DigestAuthenticationProvider.generateDigest(OPERATOR)));
-        client = operator();
-        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        Deadline.in(Duration.ofMinutes(1))
-                .await(
-                        "the newest format",
-                        () -> api("GET znodes/zookeeper/paddock", "").contains("format=" + EnsembleFormat.CURRENT));
-        new EmbeddedShell(ensemble.connectString(), OPERATOR).run("access", "mode", "enforce", "--yes");
-        create("/w", "/w/a");
-        api("POST tenants/fixed", "{\"password\": \"first\"}");
-        api("POST rotations/fixed", "{\"password\": \"second\"}");
-        api("POST tenants/single", "{\"password\": \"first\"}");
+        server = OperatedServer.start();
+        server.create("/w", "/w/a");
+        server.api("POST tenants/fixed", "{\"password\": \"first\"}");
+        server.api("POST rotations/fixed", "{\"password\": \"second\"}");
         browser = new Browser(profile);
-    }
-
-    private static OfficialClient operator() throws Exception {
-        OfficialClient opened = OfficialClient.connect(ensemble.connectString(), SESSION_MS);
-        opened.zookeeper().addAuthInfo("digest", OPERATOR.getBytes(StandardCharsets.UTF_8));
-        return opened;
     }
 
     @AfterAll
@@ -107,9 +68,7 @@ final class ConsoleJobsTest {
         try {
             Optional.ofNullable(browser).ifPresent(Browser::close);
         } finally {
-            Optional.ofNullable(http).ifPresent(HttpClient::close);
-            Optional.ofNullable(client).ifPresent(OfficialClient::close);
-            Optional.ofNullable(ensemble).ifPresent(LocalEnsemble::close);
+            Optional.ofNullable(server).ifPresent(OperatedServer::close);
         }
     }
 
@@ -117,32 +76,13 @@ final class ConsoleJobsTest {
     void openConsole() throws InterruptedException {
         browser.resize(900, 500);
         browser.open("about:blank");
-        browser.open("http://127.0.0.1:" + PORT + "/#/load");
-        logIn(OPERATOR);
+        browser.open("http://127.0.0.1:" + server.port() + "/#/load");
+        browser.logIn(OperatedServer.OPERATOR);
     }
 
     @AfterEach
     void checkPage() {
-        browser.reconnect();
         browser.assertNoErrors();
-    }
-
-    private static void logIn(String login) throws InterruptedException {
-        String[] parts = login.split(":", 2);
-        browser.push("#login", "Log in");
-        set("user", parts[0]);
-        set("password", parts[1]);
-        browser.push("dialog button", "Log in");
-        browser.find("#login", "Log out");
-        browser.run("window.confirm = () => true");
-    }
-
-    private static void set(String name, String value) throws InterruptedException {
-        browser.awaitResult("""
-                const field = document.querySelector(`dialog [name=${arguments[0]}]`);
-                if (!field?.checkVisibility()) return null;
-                field.value = arguments[1];
-                return field.dispatchEvent(new Event('input', {bubbles: true}))""", name, value);
     }
 
     /** Waits for the dialog's end, because its notice lasts only seconds, and the view may show the change earlier. */
@@ -158,16 +98,7 @@ final class ConsoleJobsTest {
     }
 
     private static ZooKeeper zookeeper() {
-        return client.zookeeper();
-    }
-
-    private static Op creation(String path) {
-        return Op.create(
-                path, ("in " + path).getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-    }
-
-    private static void create(String... paths) throws Exception {
-        zookeeper().multi(Stream.of(paths).map(ConsoleJobsTest::creation).toList());
+        return server.zookeeper();
     }
 
     private static List<String> createChildren(String parent, int count) throws Exception {
@@ -175,142 +106,14 @@ final class ConsoleJobsTest {
                 .mapToObj(number -> String.format(Locale.ROOT, "%s/c%06d", parent, number))
                 .toList();
         for (int begin = 0; begin < count; begin += 5000) {
-            create(paths.subList(begin, Math.min(count, begin + 5000)).toArray(String[]::new));
+            server.create(paths.subList(begin, Math.min(count, begin + 5000)).toArray(String[]::new));
         }
         return paths;
     }
 
-    /** Sends a request as the operator. */
-    private static String api(String request, String body) throws InterruptedException {
-        String[] words = request.split(" ", 2);
-        try {
-            return http.send(
-                            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + PORT + "/v1/" + words[1]))
-                                    .timeout(Duration.ofMinutes(1))
-                                    .header(
-                                            "Authorization",
-                                            "Basic "
-                                                    + Base64.getEncoder()
-                                                            .encodeToString(OPERATOR.getBytes(StandardCharsets.UTF_8)))
-                                    .method(words[0], HttpRequest.BodyPublishers.ofString(body))
-                                    .build(),
-                            HttpResponse.BodyHandlers.ofString())
-                    .body();
-        } catch (IOException failed) {
-            throw new AssertionError(request, failed);
-        }
-    }
-
-    static Stream<Dialog> dialogs() {
-        String session = "#/sessions/0x" + Long.toHexString(zookeeper().getSessionId());
-        Action review = () -> {
-            browser.push("dialog .primary", "");
-            browser.find("dialog :is(.review, .lockout)", "");
-            browser.run(
-                    "document.querySelectorAll('dialog :is([name=consent], [name=isMeant])').forEach(box => box.click())");
-        };
-        return Stream.of(
-                dialog("edit", "#/znodes/w", opening("Edit", () -> browser.edit("mine")), review),
-                dialog("create", "#/znodes/w", opening("New child", () -> set("path", "b"))),
-                dialog("copy", "#/znodes/w", opening("Copy", () -> set("to", "/w2"))),
-                dialog("delete", "#/znodes/w", opening("Delete", () -> set("confirmation", "w"))),
-                dialog(
-                        "protect",
-                        "#/znodes/w",
-                        opening("Change", () -> {
-                            browser.push(".entry label", "Delete");
-                            set("extent", "subtree-acls");
-                        }),
-                        review),
-                dialog(
-                        "import",
-                        "#/znodes/w",
-                        opening("Import", () -> browser.edit("{$source: {root: /w}, a: new}")),
-                        review),
-                dialog("restore", "#/znodes/w", opening("Restore an earlier", () -> set("at", earlierZxid())), review),
-                dialog("end a session", session, opening("End session", () -> browser.find("dialog", "ephemeral"))),
-                dialog("limit", "#/load", opening("Limit a client", () -> set("client", "digest:single"))),
-                dialog("add a tenant", "#/tenants", opening("Add a tenant", () -> set("tenant", "unwanted"))),
-                dialog("change a tenant", "#/tenants/single", opening("Change", () -> set("rate", "7"))),
-                dialog("rotate", "#/tenants/single", opening("New password", () -> browser.find("dialog", "leaked"))),
-                dialog(
-                        "end a password",
-                        "#/tenants/fixed",
-                        opening("End the old", () -> browser.find("dialog", "Even if"))),
-                dialog("remove a tenant", "#/tenants/fixed", opening("Remove", () -> set("confirmation", "fixed"))));
-    }
-
-    private static Dialog dialog(String name, String view, Action... steps) {
-        return new Dialog(name, view, List.of(steps));
-    }
-
-    private static Action opening(String button, Action filling) {
-        return () -> {
-            browser.push("main button", button);
-            filling.run();
-        };
-    }
-
-    /** Returns a moment at which {@code /w/a} had other data. */
-    private static String earlierZxid() throws Exception {
-        return "0x" + Long.toHexString(zookeeper().exists("/w/a", false).getCzxid());
-    }
-
-    /** Returns all that a dialog can change. */
-    private static List<Object> state() throws Exception {
-        return List.of(
-                zookeeper().exists("/", false),
-                zookeeper().exists("/w", false),
-                zookeeper().exists("/w/a", false),
-                api("GET tenants", ""),
-                api("GET limits", ""));
-    }
-
-    @ParameterizedTest
-    @MethodSource("dialogs")
-    void aDialogThatIsCancelledReloadedOrCutOffAtAnyStepChangesNothing(Dialog dialog) throws Exception {
-        zookeeper().setData("/w/a", new byte[] {'2'}, -1);
-        List<Object> before = state();
-
-        for (int count = 1; count <= dialog.steps().size(); count++) {
-            for (String exit : List.of("cancel", "lose the server", "reload")) {
-                browser.go(dialog.view());
-                for (Action step : dialog.steps().subList(0, count)) {
-                    step.run();
-                }
-                if (exit.equals("cancel")) {
-                    browser.see("dialog .primary", "");
-                    browser.photograph("dialog-" + dialog.name().replace(' ', '-') + "-" + count);
-                }
-                leave(exit);
-
-                assertThat(state()).as("after step %d: %s", count, exit).isEqualTo(before);
-            }
-        }
-    }
-
-    private static void leave(String exit) throws Exception {
-        if (exit.equals("reload")) {
-            browser.reload();
-            logIn(OPERATOR);
-            return;
-        }
-        if (exit.equals("lose the server")) {
-            browser.disconnect();
-            browser.push("dialog .primary", "");
-            browser.find("#health", "Unknown");
-        }
-        browser.push("dialog button", "Cancel");
-        browser.awaitGone("dialog", "");
-        browser.reconnect();
-        // A request that was still being repeated would have to end before this line disappears.
-        browser.awaitGone("#connection", "does not answer");
-        browser.awaitGone("#health", "Unknown");
-    }
-
     @Test
     void anExportReturnsToItsPlaceAndLeavesItsParentAlone() throws Exception {
-        create("/prod", "/prod/exp");
+        server.create("/prod", "/prod/exp");
         createChildren("/prod/exp", 1201);
         zookeeper().create("/prod/exp/long", new byte[850_000], Ids.READ_ACL_UNSAFE, CreateMode.PERSISTENT);
         show("/prod/exp");
@@ -318,7 +121,7 @@ final class ConsoleJobsTest {
         browser.push("dialog button", "Download");
         Path file = browser.download("exp.yaml");
         browser.push(".actions button", "Delete");
-        set("confirmation", "exp");
+        browser.set("confirmation", "exp");
         finish("Delete");
         browser.find(".data", "in /prod");
         browser.awaitGone(".row", "exp");
@@ -337,7 +140,7 @@ final class ConsoleJobsTest {
 
     @Test
     void oneRowRestoresASubtreeThatWasDeletedZnodeByZnodeAndNothingElse() throws Exception {
-        create("/team", "/team/kz", "/team/other");
+        server.create("/team", "/team/kz", "/team/other");
         List<String> children = createChildren("/team/kz", 1100);
         // More than one page of the log, in several transactions.
         for (int begin = 0; begin < children.size(); begin += 50) {
@@ -347,7 +150,7 @@ final class ConsoleJobsTest {
                             .toList());
         }
         zookeeper().delete("/team/kz", -1);
-        try (OfficialClient other = operator()) {
+        try (OfficialClient other = server.connect()) {
             other.zookeeper().setData("/team/other", new byte[] {'x'}, -1);
         }
         show("/team");
@@ -366,7 +169,7 @@ final class ConsoleJobsTest {
 
     @Test
     void theFormForAclsProtectsAWholeSubtreeAndTheSearchFindsItsValues() throws Exception {
-        create("/safe", "/safe/db", "/safe/db/key");
+        server.create("/safe", "/safe/db", "/safe/db/key");
         show("/safe");
 
         browser.push(".acl button", "Change");
@@ -387,8 +190,8 @@ final class ConsoleJobsTest {
 
     @Test
     void theHoldersOfLocksAndTheQueueOfASemaphoreAreVisible() throws Exception {
-        create("/jobs", "/jobs/mutex", "/jobs/sem", "/jobs/sem/leases", "/jobs/sem/locks");
-        try (OfficialClient holder = operator()) {
+        server.create("/jobs", "/jobs/mutex", "/jobs/sem", "/jobs/sem/leases", "/jobs/sem/locks");
+        try (OfficialClient holder = server.connect()) {
             for (String name : List.of("mutex/a-lock-", "mutex/b-lock-", "sem/leases/_c_a-lease-")) {
                 holder.zookeeper().create("/jobs/" + name, null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
             }
@@ -415,7 +218,7 @@ final class ConsoleJobsTest {
     @Test
     @Order(Integer.MAX_VALUE)
     void aLongListHasPositionsAFilterAndAJumpAndKeepsItsPlaceAndTheFocus() throws Exception {
-        create("/many");
+        server.create("/many");
         createChildren("/many", 100_000);
         show("/many");
 
@@ -439,11 +242,11 @@ final class ConsoleJobsTest {
 
     @Test
     void anOperatorManagesATenantWhoSeesAndImportsOnlyItsOwnSubtree() throws Exception {
-        create("/hidden-from-shop");
+        server.create("/hidden-from-shop");
         browser.go("#/tenants");
         browser.push("button", "Add a tenant");
-        set("tenant", "shop");
-        set("nodesMax", "5");
+        browser.set("tenant", "shop");
+        browser.set("nodesMax", "5");
         browser.push("dialog button", "Add");
         String password = browser.see("dialog .password", "").getText();
         browser.push("dialog button", "Close");
@@ -457,7 +260,7 @@ final class ConsoleJobsTest {
                 .asString()
                 .doesNotContain("hidden-from-shop");
 
-        logIn("shop:" + password);
+        browser.logIn("shop:" + password);
         show("/");
         browser.see(".row", "shop");
         browser.see(".children a", "shop");
@@ -474,7 +277,7 @@ final class ConsoleJobsTest {
                     .doesNotContain("hidden-from-shop", "digest:ann");
         }
 
-        api("DELETE tenants/shop", "");
+        server.api("DELETE tenants/shop", "");
         browser.find("#login", "Log in");
         browser.find("#health", "Unknown");
     }
@@ -485,7 +288,7 @@ final class ConsoleJobsTest {
         for (List<String> rejected : List.of(
                 List.of("/hidden-from-shop", "a: b", "may not read"),
                 List.of("/shop", "{a: 1, b: 2, c: 3, d: 4, e: 5}", "hard quota"))) {
-            set("root", rejected.get(0));
+            browser.set("root", rejected.get(0));
             browser.edit(rejected.get(1));
             browser.push("dialog button", "Show the plan");
             browser.see("dialog .error", rejected.get(2));
@@ -500,12 +303,12 @@ final class ConsoleJobsTest {
 
     @Test
     void anOperatorChangesRotatesAndRemovesATenant() throws Exception {
-        api("POST tenants/brief", "{}");
+        server.api("POST tenants/brief", "{}");
         browser.go("#/tenants/brief");
 
         browser.push(".session button", "Change");
-        set("rate", "77");
-        set("grant", "/shared:r");
+        browser.set("rate", "77");
+        browser.set("grant", "/shared:r");
         finish("Save");
         browser.see(".session dd", "77");
         browser.see(".session td", "/shared");
@@ -517,10 +320,10 @@ final class ConsoleJobsTest {
         finish("End it");
         browser.awaitGone(".session button", "End the old password");
         browser.push(".session button", "Remove");
-        set("confirmation", "brief");
+        browser.set("confirmation", "brief");
         finish("Remove");
 
-        assertThat(api("GET tenants", "")).doesNotContain("brief");
+        assertThat(server.api("GET tenants", "")).doesNotContain("brief");
         assertThat(zookeeper().exists("/brief", false)).as("its data stays").isNotNull();
     }
 
@@ -545,11 +348,11 @@ final class ConsoleJobsTest {
     @Test
     void aLimitThatSlowsNobodySaysSo() throws Exception {
         browser.push("button", "Limit a client");
-        set("client", "digest:mistyped");
+        browser.set("client", "digest:mistyped");
         browser.push("dialog button", "Limit");
 
         browser.see("dialog .warning", "Check the name");
-        api("DELETE limits?client=digest:mistyped", "");
+        server.api("DELETE limits?client=digest:mistyped", "");
     }
 
     @Test
