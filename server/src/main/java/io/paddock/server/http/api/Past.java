@@ -39,8 +39,10 @@ import java.util.concurrent.locks.LockSupport;
 final class Past {
     private static final String REQUEST = OperatorPaths.ROOT + "/past/";
     private static final int LIMIT = 100;
-    private static final int ZNODES_MAX = 10_000;
-    private static final int RESULT_BYTES_MAX = 4 << 20;
+    private static final SubtreeLimit OF_A_REPLY = SubtreeLimit.usual("use the shell");
+    /** A record has a stat and several lengths, which the limit of a subtree does not count. */
+    private static final int RECORD_BYTES = 100;
+
     private static final long PAUSE_MS_FIRST = 20;
     /** The pauses double, so a request waits for less than twice this time. */
     private static final long PAUSE_MS_MAX = 1_280;
@@ -79,7 +81,7 @@ final class Past {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put(
                 "changes",
-                past.records().stream()
+                past.records(OF_A_REPLY).stream()
                         .filter(PastRecord.Changed.class::isInstance)
                         .map(record -> change((PastRecord.Changed) record)));
         if (!past.status.message().isEmpty()) {
@@ -128,7 +130,7 @@ final class Past {
         }
         Map<String, PastRecord.Found> znodes = new TreeMap<>();
         Map<String, Integer> numbers = new HashMap<>();
-        for (PastRecord record : past.records()) {
+        for (PastRecord record : past.records(OF_A_REPLY)) {
             if (record instanceof PastRecord.Found found && ZnodePath.isWithin(found.path(), path)) {
                 znodes.put(found.path(), found);
             } else if (record instanceof PastRecord.Sequence sequence) {
@@ -138,8 +140,8 @@ final class Past {
         if (znodes.isEmpty()) {
             throw new Failure(404, Failure.nameOf(ErrorCode.NO_NODE), "the znode did not exist at that moment");
         }
-        if (znodes.size() > ZNODES_MAX) {
-            throw tooLong();
+        if (znodes.size() > OF_A_REPLY.znodes()) {
+            throw OF_A_REPLY.exceeded();
         }
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("path", path);
@@ -155,13 +157,13 @@ final class Past {
     }
 
     /** Reads a subtree with the sequence numbers that were used since. Returns the progress while that takes. */
-    static HttpReply forRestore(Exchange exchange, Use use) throws Failure, IOException {
+    static HttpReply forRestore(Exchange exchange, SubtreeLimit limit, Use use) throws Failure, IOException {
         String path = exchange.path(false);
         Past past = new Past(exchange, new PastQuery(PastQuery.Kind.RESTORE, path, moment(exchange, Parameter.AT, "")));
         if (past.status.state() == PastStatus.State.RUNNING) {
             return past.pending();
         }
-        List<PastRecord> records = past.records();
+        List<PastRecord> records = past.records(limit);
         if (past.status.zxid() == 0) {
             throw Failure.badRequest("the ensemble had no transaction yet at that moment");
         }
@@ -172,8 +174,8 @@ final class Past {
         if (!found.contains(path)) {
             throw new Failure(404, Failure.nameOf(ErrorCode.NO_NODE), "the znode did not exist at that moment");
         }
-        if (found.size() > ZNODES_MAX) {
-            throw tooLong();
+        if (found.size() > limit.znodes()) {
+            throw limit.exceeded();
         }
         return use.with(past.status, records);
     }
@@ -203,10 +205,10 @@ final class Past {
     }
 
     /** Returns the result, or fails with the server's reason. Releases the query. */
-    private List<PastRecord> records() throws Failure, IOException {
+    private List<PastRecord> records(SubtreeLimit limit) throws Failure, IOException {
         try {
             return switch (status.state()) {
-                case DONE -> download();
+                case DONE -> download(limit);
                 case OUT_OF_REACH -> throw new Failure(410, "OutOfReach", status.message());
                 case FORBIDDEN -> throw new Failure(403, Failure.nameOf(ErrorCode.NO_AUTH), status.message());
                 case FAILED, RUNNING ->
@@ -217,22 +219,17 @@ final class Past {
         }
     }
 
-    private List<PastRecord> download() throws Failure, IOException {
+    private List<PastRecord> download(SubtreeLimit limit) throws Failure, IOException {
         ByteArrayOutputStream result = new ByteArrayOutputStream();
         for (byte[] part = get(status.id() + "/0"); part.length > 0; part = get(status.id() + "/" + result.size())) {
             result.writeBytes(part);
-            if (result.size() > RESULT_BYTES_MAX) {
-                throw tooLong();
+            if (result.size() > limit.bytes() + (long) RECORD_BYTES * limit.znodes()) {
+                throw limit.exceeded();
             }
         }
         List<PastRecord> records = new ArrayList<>();
         PastCodec.read(result.toByteArray(), records::add);
         return records;
-    }
-
-    private static Failure tooLong() {
-        return new Failure(
-                Failure.TOO_LONG, "ReplyTooLong", "the result has more than 10,000 znodes or 4 MiB; use the shell");
     }
 
     private byte[] get(String argument) throws Failure, IOException {

@@ -21,12 +21,11 @@ import java.util.function.Predicate;
  * its own failures, so others leave it as a {@link Stopped}. Owned by the thread that processes the request.
  */
 final class PlanningSession implements PlannedTree.Session {
-    private static final int ZNODES_MAX = 10_000;
-    private static final int BYTES_MAX = 4 << 20;
     /** A caller with a rate limit must not keep the turn of the planner from all others. */
     private static final int TIMEOUT_MINUTES = 2;
 
     private final Exchange exchange;
+    private final SubtreeLimit limit;
     private final long endNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES);
     private int znodes;
     private long bytes;
@@ -47,14 +46,15 @@ final class PlanningSession implements PlannedTree.Session {
         }
     }
 
-    private PlanningSession(Exchange exchange) {
+    private PlanningSession(Exchange exchange, SubtreeLimit limit) {
+        this.limit = limit;
         this.exchange = exchange;
     }
 
     /** Returns the tree of the caller, with every write that was acknowledged. */
-    static CallerTree treeOf(Exchange exchange) throws Failure {
+    static CallerTree treeOf(Exchange exchange, SubtreeLimit limit) throws Failure {
         exchange.call(new Call.Sync(Bytes.EMPTY));
-        return new PlannedTree(new PlanningSession(exchange), exchange.identities(), exchange.frameBytesMax());
+        return new PlannedTree(new PlanningSession(exchange, limit), exchange.identities(), exchange.frameBytesMax());
     }
 
     @Override
@@ -83,7 +83,7 @@ final class PlanningSession implements PlannedTree.Session {
             }
             Selection selection = Selection.toDepth(root, depthMax, Selection.Detail.DATA, Selection.Detail.ACL);
             try (SubtreeMembers members = new SubtreeMembers(exchange, selection)) {
-                while (members.hasNext(ZNODES_MAX)) {
+                while (members.hasNext(limit.znodes())) {
                     Member member = members.next();
                     if (isWanted.test(member.path())) {
                         found.add(admit(member));
@@ -103,11 +103,8 @@ final class PlanningSession implements PlannedTree.Session {
             throw Failure.unreadable(member.path(), "the result would be incomplete");
         }
         bytes += member.contentBytes();
-        if (++znodes > ZNODES_MAX || bytes > BYTES_MAX) {
-            throw new Failure(
-                    Failure.TOO_LONG,
-                    "ReplyTooLong",
-                    "the subtree has more than 10,000 znodes or 4 MiB; use the shell");
+        if (++znodes > limit.znodes() || bytes > limit.bytes()) {
+            throw limit.exceeded();
         }
         return new PlannedTree.Found(
                 member.path(),

@@ -5,6 +5,7 @@ import io.paddock.provision.Download;
 import io.paddock.provision.Proposal;
 import io.paddock.provision.Restoration;
 import io.paddock.provision.Upload;
+import io.paddock.provision.text.Quoting;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Exports, imports and restores with the planner of the shell. Nothing loads this class, and so the
@@ -29,6 +31,9 @@ final class Plans {
 
     /** They end here too, because other callers wait for the planner. */
     private static final Duration LINES_TIME_MAX = Duration.ofSeconds(10);
+
+    /** Of each kind of change, a reply lists so many, so that creations cannot bury a deletion. It counts all of them. */
+    private static final int LISTED_MAX = 10_000;
 
     private Plans() {}
 
@@ -45,14 +50,15 @@ final class Plans {
         if (!exchange.flag(Parameter.PORTABLE)) {
             options.add(Download.Option.DECLARE);
         }
+        SubtreeLimit limit = SubtreeLimit.usual(inShell("export " + Quoting.quoted(root) + " FILE"));
         return explained(() -> {
             Download file = Download.of(
-                    PlanningSession.treeOf(exchange), root, format(exchange), options, SourceBody.BYTES_MAX);
+                    PlanningSession.treeOf(exchange, limit), root, format(exchange), options, SourceBody.BYTES_MAX);
             Map<String, Object> fields = new LinkedHashMap<>();
             fields.put("count", file.count());
             fields.put("warnings", file.warnings());
             fields.put("text", file.text());
-            return Json.reply(200, fields, Map.of());
+            return json(fields, limit);
         });
     }
 
@@ -64,17 +70,23 @@ final class Plans {
             if (root.isEmpty()) {
                 throw Failure.badRequest("the file does not name its root, so you must");
             }
+            SubtreeLimit limit = SubtreeLimit.usual(inShell("apply FILE --root " + Quoting.quoted(root)));
             Proposal plan = Proposal.ofImport(
-                    PlanningSession.treeOf(exchange), source, Exchange.legal(root, false), others(exchange));
-            return reply(exchange, plan, new LinkedHashMap<>(Map.of("root", root)));
+                    PlanningSession.treeOf(exchange, limit), source, Exchange.legal(root, false), others(exchange));
+            return reply(exchange, plan, new LinkedHashMap<>(Map.of("root", root)), limit);
         });
     }
 
     static HttpReply ofPast(Exchange exchange) throws Failure, IOException {
         String root = exchange.path(false);
         Set<Restoration.Option> options = options(exchange);
+        String command = "restore " + Quoting.quoted(root) + " --at " + Quoting.quoted(exchange.text(Parameter.AT).orElse(""));
+        SubtreeLimit limit = exchange.flag(Parameter.ROLLBACK)
+                ? SubtreeLimit.usual("for a rollback file, " + inShell(command + " --backup FILE"))
+                : SubtreeLimit.ofRestore(inShell(command));
         return Past.forRestore(
                 exchange,
+                limit,
                 (status, records) -> explained(() -> {
                     Map<String, Object> fields = new LinkedHashMap<>();
                     fields.put("root", root);
@@ -83,9 +95,21 @@ final class Plans {
                     return reply(
                             exchange,
                             Proposal.ofRestore(
-                                    PlanningSession.treeOf(exchange), records, root, others(exchange), options),
-                            fields);
+                                    PlanningSession.treeOf(exchange, limit), records, root, others(exchange), options),
+                            fields, limit);
                 }));
+    }
+
+    private static String inShell(String command) {
+        return "use the shell's command \"" + command + "\"";
+    }
+
+    private static HttpReply json(Map<String, Object> fields, SubtreeLimit limit) throws Failure {
+        HttpReply reply = Json.reply(200, fields, Map.of());
+        if (reply.status() == Failure.TOO_LONG) {
+            throw limit.tooLong("the reply would be too long");
+        }
+        return reply;
     }
 
     private static Set<Restoration.Option> options(Exchange exchange) throws Failure {
@@ -115,7 +139,7 @@ final class Plans {
     }
 
     /** Builds the reply before the plan runs, so that a reply that is too long cannot hide a success. */
-    private static HttpReply reply(Exchange exchange, Proposal plan, Map<String, Object> fields)
+    private static HttpReply reply(Exchange exchange, Proposal plan, Map<String, Object> fields, SubtreeLimit limit)
             throws Failure, InterruptedException {
         Optional<String> approved = exchange.text(Parameter.APPROVE);
         String fingerprint = plan.fingerprint();
@@ -129,28 +153,33 @@ final class Plans {
         fields.put("applied", approved.isPresent());
         fields.put("transactions", plan.transactionCount());
         fields.put("warnings", plan.warnings());
-        fields.put("changes", changes(plan));
+        addChanges(plan, fields);
         if (exchange.flag(Parameter.ROLLBACK)) {
             fields.put("rollbackFile", plan.rollbackFile());
         }
-        HttpReply reply = Json.reply(200, fields, Map.of());
-        if (approved.isPresent() && reply.status() == 200) {
+        HttpReply reply = json(fields, limit);
+        if (approved.isPresent()) {
             plan.run();
         }
         return reply;
     }
 
-    private static List<Map<String, Object>> changes(Proposal plan) {
-        List<Map<String, Object>> changes = new ArrayList<>();
+    private static void addChanges(Proposal plan, Map<String, Object> fields) {
+        Map<String, Integer> counts = new TreeMap<>();
+        List<Map<String, Object>> listed = new ArrayList<>();
         for (Proposal.Change change : plan.changes(LINES_CHARS_MAX, LINES_TIME_MAX)) {
-            Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("change", change.kind().name().toLowerCase(Locale.ROOT));
-            fields.put("path", change.path());
-            fields.put("detail", change.detail());
-            fields.put("lines", change.lines());
-            changes.add(fields);
+            String kind = change.kind().name().toLowerCase(Locale.ROOT);
+            if (counts.merge(kind, 1, Integer::sum) <= LISTED_MAX) {
+                Map<String, Object> step = new LinkedHashMap<>();
+                step.put("change", kind);
+                step.put("path", change.path());
+                step.put("detail", change.detail());
+                step.put("lines", change.lines());
+                listed.add(step);
+            }
         }
-        return changes;
+        fields.put("counts", counts);
+        fields.put("changes", listed);
     }
 
     private static HttpReply explained(Work work) throws Failure, IOException {

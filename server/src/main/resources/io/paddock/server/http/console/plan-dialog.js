@@ -10,7 +10,7 @@ const KINDS = {create: 'Create', change: 'Change', delete: 'Delete'};
 
 /**
  * @typedef {{change: string, path: string, detail: string, lines: string[]}} Change
- * @typedef {{root: string, fingerprint: string, transactions: number, changes: Change[], warnings: string[], zxid?: string, time?: number}} Plan
+ * @typedef {{root: string, fingerprint: string, transactions: number, counts: Record<string, number>, changes: Change[], warnings: string[], zxid?: string, time?: number}} Plan
  * @typedef {{path: string, parameters: object, body?: BodyInit}} Request what the server plans, with the address after /v1/
  */
 
@@ -50,7 +50,7 @@ export function openPlanDialog({title, fields, request, done, hasDraft, shown}) 
     reviewed = next;
     fields.hidden = Boolean(next);
     dialog.back.hidden = review.hidden = !next;
-    dialog.send.textContent = next ? `Apply ${counted(next.plan.changes.length, 'change')}` : 'Show the plan';
+    dialog.send.textContent = next ? `Apply ${counted(countOf(next.plan), 'change')}` : 'Show the plan';
     fill(dialog.message);
     fill(review, next && describe(next.plan, () => saveRollbackFile(next.plan, next.request)));
     if (!next) {
@@ -108,24 +108,37 @@ export function openPlanDialog({title, fields, request, done, hasDraft, shown}) 
  */
 async function apply(plan, {path, parameters, body}, attempt) {
   await attempt.write('POST', address(path, {...parameters, approve: plan.fingerprint}), {body, isSlow: true});
-  notify(`Applied ${counted(plan.changes.length, 'change')} to ${plan.root}`);
+  notify(`Applied ${counted(countOf(plan), 'change')} to ${plan.root}`);
   return plan.root;
 }
 
-/** @param {Change} change */
+/** @param {{change: string}} change */
 const kindOf = ({change}) => (change in KINDS ? change : 'change');
+
+/**
+ * Counts the changes, also those that the plan does not list.
+ *
+ * @param {Plan} plan
+ * @param {string} [kind] counts only these
+ */
+function countOf({counts}, kind) {
+  return Object.entries(counts).filter(([change]) => !kind || kindOf({change}) === kind).reduce((sum, [, count]) => sum + count, 0);
+}
 
 /**
  * @param {Plan} plan
  * @param {() => void} saveRollbackFile
  */
-function describe({root, zxid, time, transactions, changes, warnings}, saveRollbackFile) {
-  const counts = Object.keys(KINDS).map(kind => `${changes.filter(change => kindOf(change) === kind).length.toLocaleString()} to ${kind}`);
+function describe(plan, saveRollbackFile) {
+  const {root, zxid, time, transactions, changes, warnings} = plan;
+  const unlisted = countOf(plan) - changes.length;
+  const counts = Object.keys(KINDS).map(kind => `${countOf(plan, kind).toLocaleString()} to ${kind}`);
   return [
     element('p', {}, element('strong', {}, `${counts.join(', ')}`), ` in ${root}`, zxid && `, as of ${dateTime(time)} (zxid ${zxid})`, '.',
       transactions > 1 && ` This takes ${transactions} transactions. If it is interrupted, plan again to finish.`),
     warningList(warnings.map(sentence)),
     warnings.length > 0 && consent('Apply in spite of this'),
+    unlisted > 0 && element('p.hint', {}, `The list has the first changes of each kind, and leaves out ${unlisted.toLocaleString()}. The shell lists all.`),
     element('div.steps.plan', {}, changes.map(change => step(change, changes.length <= 5))),
     element('p.hint', {}, 'To be able to undo this with the shell, ', button('download the rollback file', saveRollbackFile, {class: 'link'}), ' first.'),
   ];

@@ -7,6 +7,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -103,6 +104,44 @@ final class PlanRoutesTest {
         assertThat(plan.get("root").asString()).isEqualTo(root);
         assertThat(plan.get("changes").size()).isGreaterThan(1203);
         assertThat(export("/" + format).replace("$sequence: 2\n", "")).isEqualTo(before);
+    }
+
+    /** Returns the steps that create so many children, with long names, binary values and their own ACLs. */
+    private static String heavyChildren(String parent, int from, int count) {
+        Random random = new Random(from);
+        return IntStream.range(from, from + count)
+                .mapToObj(number -> {
+                    byte[] value = new byte[200];
+                    random.nextBytes(value);
+                    return String.format(Locale.ROOT, """
+                            {"create": "%s/%s%05d", "data": "%s", "encoding": "base64", "acl": [
+                              {"scheme": "auth", "id": "", "permissions": "cdrwa"},
+                              {"scheme": "ip", "id": "10.0.%d.%d", "permissions": "r"}]}""",
+                            parent, "long: ä".repeat(16), number, Base64.getEncoder().encodeToString(value), number / 256, number % 256);
+                })
+                .collect(Collectors.joining(",", "{\"steps\": [", "]}"));
+    }
+
+    private static String withoutNumbers(String export) {
+        return export.replaceAll(" *\\$sequence: \\d+\n", "");
+    }
+
+    @Test
+    void anExportAtTheLimitReturnsAndALargerOneNamesTheCommandOfTheShell() throws Exception {
+            plant("/full", "{}");
+            for (int from = 0; from < 9999; from += 101) {
+                ok("POST /imports", heavyChildren("/full", from, 101));
+            }
+            String yaml = export("/full");
+            String json = ok("GET /exports/full?format=json", "").get("text").asString();
+            ok("DELETE /znodes/full?recursive=true", "");
+            apply("POST /plans?format=json", json);
+            assertThat(withoutNumbers(export("/full")).equals(withoutNumbers(yaml))).isTrue();
+            assertThat(ok("POST /plans?prune=true", yaml).get("changes").findValuesAsString("change")).isSubsetOf("set_sequence");
+
+            ok("POST /imports", heavyChildren("/full", 9999, 101));
+            assertThat(server.send("GET /exports/full", "").body()).contains("10,000 znodes", "export /full FILE");
+            assertThat(server.send("POST /plans", yaml).body()).contains("nothing was changed", "apply FILE --root /full");
     }
 
     @Test

@@ -167,6 +167,33 @@ final class ConsoleJobsTest {
         assertThat(zookeeper().getData("/team/other", false, null)).containsExactly('x');
     }
 
+    /** It runs late, because its writes would slow the replays of the other tests. */
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void oneRowRestoresASubtreeThatIsTooLargeForAnExport() throws Exception {
+        server.create("/big");
+        List<String> children = createChildren("/big", 12_000);
+        for (int begin = 0; begin < children.size(); begin += 4000) {
+            zookeeper().multi(children.subList(begin, begin + 4000).stream().map(path -> Op.delete(path, -1)).toList());
+        }
+        zookeeper().delete("/big", -1);
+        show("/big");
+
+        browser.push(".past button", "1 hour");
+        browser.push(".past .plain:has(.delete) button", "Restore to before");
+        browser.see(".review .hint", "leaves out");
+        browser.push("dialog button", "download the rollback file");
+        browser.see("dialog .error", "restore /big --at 0x");
+        browser.photograph("restore-large");
+        finish("Apply");
+        browser.push(".actions button", "Export");
+        browser.push("dialog button", "Download");
+
+        browser.see("dialog .error", "export /big FILE");
+        assertThat(zookeeper().exists("/big", false).getNumChildren()).isEqualTo(12_000);
+        assertThat(zookeeper().getData(children.getLast(), false, null)).asString(StandardCharsets.UTF_8).endsWith("c011999");
+    }
+
     @Test
     void theFormForAclsProtectsAWholeSubtreeAndTheSearchFindsItsValues() throws Exception {
         server.create("/safe", "/safe/db", "/safe/db/key");
