@@ -7,6 +7,7 @@ import io.paddock.server.request.subtree.Member;
 import io.paddock.server.request.subtree.Selection;
 import io.paddock.server.request.wire.Call;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,42 +16,37 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 
-/** Finds znodes by their paths and values, and the parents of locks, among the znodes that the caller may read. */
+/** Finds znodes by their paths and values, among the znodes that the caller may read. */
 final class Matches {
+    /** The length of all paths in a reply. */
+    static final int CHARS_MAX = 1 << 20;
+
     private static final int LIMIT = 100;
     private static final int LIMIT_MAX = 1000;
     private static final long TIME_NANOS = TimeUnit.SECONDS.toNanos(10);
-    private static final int CHARS_MAX = 1 << 20;
-    private static final Pattern SEQUENTIAL = Pattern.compile("\\d{10}$");
 
-    private final Set<String> found = new LinkedHashSet<>();
-    private final long endNanos = System.nanoTime() + TIME_NANOS;
-    private int visited;
+    private final List<String> found = new ArrayList<>();
+    private final int limit;
     private long chars;
-    private boolean isCut;
 
-    /** Returns the path that a znode adds to the result, if any. */
-    private interface Finder {
-        Optional<String> in(Member member);
+    private Matches(int limit) {
+        this.limit = limit;
     }
-
-    private Matches() {}
 
     static HttpReply ofText(Exchange exchange) throws Failure {
         String wanted = exchange.text(Parameter.TEXT)
                 .orElseThrow(() -> Failure.badRequest("set the parameter text to a part of a path or a value"))
                 .toLowerCase(Locale.ROOT);
         String root = exchange.path(false);
-        return new Matches()
-                .find(
-                        exchange,
-                        exchange.flag(Parameter.VALUES)
-                                ? Selection.all(root, Selection.Detail.DATA)
-                                : Selection.all(root),
-                        member -> Optional.of(member.path())
-                                .filter(path -> endsInName(path, wanted) || isInValue(member, wanted)));
+        Matches matches = new Matches(limit(exchange));
+        Map<String, Object> fields = visit(
+                exchange,
+                exchange.flag(Parameter.VALUES) ? Selection.all(root, Selection.Detail.DATA) : Selection.all(root),
+                member -> !(endsInName(member.path(), wanted) || isInValue(member, wanted)) || matches.add(member.path()));
+        fields.put("paths", matches.found);
+        return Json.reply(200, fields, Map.of());
     }
 
     /** Otherwise, all descendants of a matching znode would bury the other results. */
@@ -68,49 +64,35 @@ final class Matches {
                 .isPresent();
     }
 
-    static HttpReply ofQueues(Exchange exchange) throws Failure {
-        String root = exchange.path(false);
-        return new Matches()
-                .find(
-                        exchange,
-                        Selection.all(root),
-                        member -> member.stat()
-                                .filter(stat -> stat.ephemeralOwner() != 0
-                                        && !member.path().equals(root))
-                                .filter(_ -> SEQUENTIAL.matcher(member.path()).find())
-                                .map(_ -> ZnodePath.parentOf(member.path())));
+    /** Returns false if the result is full. */
+    private boolean add(String path) {
+        chars += path.length();
+        return found.size() < limit && chars <= CHARS_MAX && found.add(path);
     }
 
-    private HttpReply find(Exchange exchange, Selection selection, Finder finder) throws Failure {
-        int limit = exchange.number(Parameter.LIMIT, 1, LIMIT_MAX)
-                .map(Long::intValue)
-                .orElse(LIMIT);
+    static int limit(Exchange exchange) throws Failure {
+        return exchange.number(Parameter.LIMIT, 1, LIMIT_MAX).map(Long::intValue).orElse(LIMIT);
+    }
+
+    /** Visits znodes until the visitor returns false or the time is over. Returns the fields that say how far it came. */
+    static Map<String, Object> visit(Exchange exchange, Selection selection, Predicate<Member> visitor) throws Failure {
         if (!exchange.access().permitsChildrenOf(selection.root())) {
             throw Failure.of(ErrorCode.NO_AUTH);
         }
         // This request fails if the server does not serve clients.
         exchange.call(new Call.Exists(selection.root(), false));
+        long endNanos = System.nanoTime() + TIME_NANOS;
+        int visited = 0;
+        boolean isCut = false;
         try (SubtreeMembers members = new SubtreeMembers(exchange, selection)) {
             while (!isCut && members.hasNext(Integer.MAX_VALUE)) {
-                isCut = System.nanoTime() - endNanos > 0;
                 visited++;
-                finder.in(members.next()).ifPresent(path -> add(path, limit));
+                isCut = !visitor.test(members.next()) || System.nanoTime() - endNanos > 0;
             }
         }
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("paths", List.copyOf(found));
         fields.put("visited", visited);
         fields.put("complete", !isCut);
-        return Json.reply(200, fields, Map.of());
-    }
-
-    private void add(String path, int limit) {
-        if (!found.contains(path)) {
-            chars += path.length();
-            isCut = isCut || found.size() == limit || chars > CHARS_MAX;
-            if (!isCut) {
-                found.add(path);
-            }
-        }
+        return fields;
     }
 }

@@ -82,6 +82,7 @@ enum Parameter {
             "The text to find, ignoring case. In a path, it must reach into the last name."),
     VALUES(Place.QUERY, "values", Type.FLAG, "Also searches the data."),
     NAME_PART(Place.QUERY, "contains", Type.TEXT, "Lists only children whose name contains this, ignoring case."),
+    PATH_PART(Place.QUERY, "contains", Type.TEXT, "Lists only paths that contain this, ignoring case."),
     OFFSET(Place.QUERY, "offset", Type.NUMBER, "Leaves out this many children."),
     START(Place.QUERY, "start", Type.TEXT, "Leaves out the children whose names come before this one."),
     FORMAT(Place.QUERY, "format", List.of("yaml", "json"), "The format of the source."),

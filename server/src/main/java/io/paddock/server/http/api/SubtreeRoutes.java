@@ -13,12 +13,11 @@ import io.paddock.server.http.api.ApiOperation.Replies;
 import java.util.List;
 import java.util.Map;
 
-/** The operations of {@link Matches}, {@link Listings} and {@link SubtreeAcls}, and their schemas. */
+/** The operations of {@link Matches}, {@link Queues}, {@link Listings} and {@link SubtreeAcls}, and their schemas. */
 final class SubtreeRoutes {
     private SubtreeRoutes() {}
 
     static List<Route> all() {
-        Replies matches = Replies.json(200, "Matches", "The paths as of one zxid. A search takes at most 10 s.");
         return List.of(
                 new Route(
                         new ApiOperation(
@@ -28,7 +27,7 @@ final class SubtreeRoutes {
                                 "Finds the znodes of a subtree by a part of their path, and on request of their value.",
                                 List.of(Parameter.PATH, Parameter.TEXT, Parameter.VALUES, Parameter.LIMIT),
                                 Body.NONE,
-                                matches),
+Replies.json(200, "Matches", "The paths as of one zxid. A search takes at most 10 s.")),
                         Matches::ofText),
                 new Route(
                         new ApiOperation(
@@ -36,10 +35,10 @@ final class SubtreeRoutes {
                                 "/v1/queues/{path}",
                                 "findQueues",
                                 "Finds the znodes of a subtree that have sequential ephemerals, as locks and elections do.",
-                                List.of(Parameter.PATH, Parameter.LIMIT),
+                                List.of(Parameter.PATH, Parameter.PATH_PART, Parameter.AFTER, Parameter.LIMIT),
                                 Body.NONE,
-                                matches),
-                        Matches::ofQueues),
+                                Replies.json(200, "Queues", "A page, ordered by path. A search takes at most 10 s.")),
+                        Queues::find),
                 new Route(
                         new ApiOperation(
                                 "GET",
@@ -74,6 +73,7 @@ final class SubtreeRoutes {
                         field("paths", listOf(TEXT)),
                         field("visited", INT),
                         field("complete", FLAG.meaning("False if the limit or the time has ended the search."))));
+        all.put("Queues", object(field("paths", listOf(TEXT)), field("visited", INT), field("complete", FLAG.meaning("False if the time has ended the search. Search a smaller subtree then.")), field("next", TEXT.orNull().meaning("For the parameter after, or null on the last page."))));
         all.put(
                 "Listing",
                 object(

@@ -1,6 +1,7 @@
 import {address, read} from './api.js';
 import {endpoint, usersOf} from './clients.js';
-import {element, fill, titles} from './dom.js';
+import {field} from './dialog.js';
+import {button, element, fill, titles} from './dom.js';
 import {messageOf} from './failure.js';
 import {childOf, encoded, linkTo} from './paths.js';
 import {poll} from './polling.js';
@@ -8,47 +9,60 @@ import {counted, moment} from './units.js';
 
 /** The server reads no longer queue. */
 const CHILDREN_MAX = 10_000;
-const LOCKS_MAX = 100;
+const PAGE = 50;
 const POLL_MS = 3000;
 
-/** Shows the holders and waiters of all locks in a subtree. */
+/** Shows the holders and waiters of all locks in a subtree, page by page. */
 export function showLocks(place) {
   let ending = new AbortController();
-  const root = element('input', {name: 'root', value: '/', 'aria-label': 'Subtree', autocomplete: 'off', spellcheck: 'false', onchange: follow});
+  const text = {autocomplete: 'off', spellcheck: 'false', onchange: () => follow([])};
+  const root = element('input', {name: 'root', value: '/', ...text});
+  const part = element('input', {name: 'contains', ...text});
   const list = element('div.locks');
   place.append(element('div.page', {},
-    element('div', {}, element('h1', {}, 'Locks'), element('p.hint', {}, 'Locks, semaphores and elections that a session holds or waits for, in this subtree:')),
-    element('div.filters', {}, root),
+    element('div', {}, element('h1', {}, 'Locks'), element('p.hint', {}, 'Locks, semaphores and elections that a session holds or waits for.')),
+    element('div.filters', {}, field('Subtree', root), field('Part of the path', part)),
     list));
 
-  function follow() {
+  /** @param {string[]} ends the last path of each earlier page */
+  function follow(ends) {
     ending.abort();
     ending = new AbortController();
     const {signal} = ending;
     const path = `/${root.value.replace(/^\/+|\/+$/g, '')}`;
+    const search = address(`queues${encoded(path)}`, {contains: part.value.trim(), after: ends.at(-1), limit: PAGE});
+    const load = async () => {
+      const {paths, complete, next} = await read(search, {signal});
+      const locks = await locksAt(paths, signal);
+      fill(list,
+        !complete && element('p.warning', {}, 'The search has run out of time, so locks may be missing. Enter a smaller subtree.'),
+        (next || ends.length > 0) && element('div.bar', {},
+          button('Previous', () => follow(ends.slice(0, -1)), {class: 'link', disabled: ends.length === 0}),
+          button('Next', () => follow([...ends, next]), {class: 'link', disabled: !next}),
+          element('span.position', {}, `Page ${ends.length + 1}${next ? '. More locks follow.' : ', the last one'}`)),
+        locks.length === 0 && element('p.hint', {}, next || ends.length > 0 ? 'This page has no lock.' : 'No lock is held here, as far as you may read.'),
+        locks.map(section));
+    };
     fill(list, element('p.hint', {}, 'Searching…'));
-    poll(async () => fill(list, await allLocks(path, signal)), POLL_MS, signal, failure =>
-      fill(list, element('p.error', {role: 'alert'}, messageOf(failure))));
+    poll(load, POLL_MS, signal, failure => fill(list, element('p.error', {role: 'alert'}, messageOf(failure))));
   }
 
-  follow();
+  follow([]);
   return {go() {}, end: () => ending.abort()};
 }
 
-async function allLocks(root, signal) {
-  const {paths, complete} = await read(address(`queues${encoded(root)}`, {limit: LOCKS_MAX}), {signal});
+async function locksAt(paths, signal) {
   const found = await Promise.all(paths.map(path => read(`locks${encoded(path)}`, {signal}).catch(failure => ({path, failure}))));
   signal.throwIfAborted();
   // The parts of a semaphore lead to the same lock.
-  const locks = [...new Map(found.map(lock => [lock.path, lock])).values()]
+  return [...new Map(found.map(lock => [lock.path, lock])).values()]
     .filter(({failure, contenderCount}) => (failure ? failure.status !== 404 : contenderCount > 0));
-  return [
-    !complete && element('p.warning', {}, 'There may be more locks. Enter a smaller subtree to see them.'),
-    locks.length === 0 && element('p.hint', {}, 'No lock is held here, as far as you may read.'),
-    ...locks.map(lock => element('section.cause.lock', {},
-      element('h2', {}, element('a', {href: linkTo(lock.path)}, lock.path)),
-      lock.failure ? element('p.hint', {}, messageOf(lock.failure)) : queue(lock))),
-  ];
+}
+
+function section(lock) {
+  return element('section.cause.lock', {},
+    element('h2', {}, element('a', {href: linkTo(lock.path)}, lock.path)),
+    lock.failure ? element('p.hint', {}, messageOf(lock.failure)) : queue(lock));
 }
 
 /** Shows the holders and waiters in `place` if a znode is a lock, and otherwise nothing. */
@@ -68,7 +82,7 @@ function queue({path, contenders, contenderCount, unknown}) {
       titles('State', 'Queued', 'Session', 'Client'),
       element('tbody', {}, contenders.map(contender => row(path, contender, contender.holds ? 'Holds' : 'Waits')),
         unknown.map(other => row(path, other, `Unknown: ${other.name}`)))),
-    contenderCount > contenders.length && element('p.hint', {}, `And ${counted(contenderCount - contenders.length, 'more client')}.`),
+    contenderCount > contenders.length && element('p.hint', {}, `And ${counted(contenderCount - contenders.length, 'more client')}. The shell’s command locks lists all.`),
   ];
 }
 

@@ -241,6 +241,32 @@ final class ConsoleJobsTest {
         browser.see(".locks", "No lock is held");
     }
 
+    @Test
+    void pagesAndAFilterReachEveryLock() throws Exception {
+        server.create("/lots");
+        List<String> locks = createChildren("/lots", 120);
+        try (OfficialClient holder = server.connect()) {
+            holder.zookeeper().multi(locks.stream().map(lock -> Op.create(lock + "/a-lock-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL)).toList());
+            browser.go("#/locks");
+            List<String> shown = new ArrayList<>();
+
+            for (String position : List.of("Page 1. More", "Page 2. More", "Page 3, the last")) {
+                if (!shown.isEmpty()) {
+                    browser.push(".locks button", "Next");
+                }
+                browser.see(".position", position);
+                shown.addAll(browser.run("return [...document.querySelectorAll('.locks h2')].map(each => each.innerText).join('\\n')").toString().lines().toList());
+            }
+
+            assertThat(shown).isEqualTo(locks);
+            browser.push(".locks button", "Previous");
+            browser.see(".position", "Page 2");
+            browser.type("[name=contains]", "C000117" + Keys.ENTER);
+            browser.see(".locks h2", "/lots/c000117");
+            browser.see(".lock .holder", "digest:ann");
+        }
+    }
+
     /** It runs last, because its znodes would slow the searches of the other tests. */
     @Test
     @Order(Integer.MAX_VALUE)
