@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 
 /** Computes the health of an ensemble from the answers of its members. A pure function. */
 final class HealthCheck {
+    private static final String IN_DOUBT = "Too few servers answer, so the ensemble may not serve clients.";
     /** Without a schedule, a backup of this age is old. */
     private static final Duration BACKUP_OLD = Duration.ofDays(7);
 
@@ -66,7 +67,10 @@ final class HealthCheck {
         String summary = isServing && quorum.hasGroups() && voters > 1 && spare >= 0
                 ? summaryOfGroups(quorum.current(), reliable, spare)
                 : summary(isServing, voters, spare);
-        return new Health(isServing, Math.max(0, spare), summary, problems);
+        // Raft gives up a leader only after the election timeout. Until then, its last heartbeats prove nothing.
+        boolean isInDoubt =
+                isServing && !quorum.isMetBy(ids(servers, server -> server.answers() || raft.runsUnreached(server)));
+        return new Health(isServing, Math.max(0, spare), isInDoubt ? IN_DOUBT : summary, problems);
     }
 
     private static Set<Integer> ids(List<ServerView> servers, Predicate<ServerView> property) {

@@ -165,6 +165,19 @@ class HealthCheckTest {
     }
 
     @Test
+    void theSummaryDoesNotClaimServiceWhileOnlyOldHeartbeatsSuggestIt() {
+        Member follower = server(1, "none", Map.of("condition.raft_leader", "2"));
+
+        List<Health> justLost = List.of(
+                unansweredFor(0, leaderOf("90,0", "90,0"), silent(2, true), silent(3, true)),
+                unansweredFor(0, follower, silent(2, true), silent(3, true)));
+        Health unreached = unansweredFor(5000, follower, silent(2, true), silent(3, true));
+
+        assertThat(justLost).allMatch(health -> health.summary().startsWith("Too few servers answer"));
+        assertThat(unreached.summary()).startsWith("The ensemble serves clients");
+    }
+
+    @Test
     void aFollowerKnowsAnUnreachedLeaderByItsHeartbeats() {
         Member follower = server(1, "none", Map.of("condition.raft_leader", "2"));
 
