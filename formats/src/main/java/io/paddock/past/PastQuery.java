@@ -19,13 +19,15 @@ import java.util.stream.Stream;
  * @param filter the changes that a log lists
  */
 public record PastQuery(Kind kind, String path, Moment at, Moment until, int last, ChangeFilter filter) {
-    /** The highest value of {@link #last}. */
+    /** The highest value of {@link #last} that servers of every release accept. */
     public static final int LAST_MAX = 1000;
+    /** The highest one that this release accepts, and that a server may therefore ask of itself. */
+    public static final int OWN_LAST_MAX = 20_000;
     /** The name of the znodes in which provisioning lists secrets. A tree comes with those above it. */
     public static final String MARKER = ".provisioned";
 
     private static final Pattern TEXT =
-            Pattern.compile("([a-z]+),([^,/]{1,40})(?:,([^,/]{1,40}),(\\d{1,4})(?:,([^/]+))?)?(/.+)?", Pattern.DOTALL);
+            Pattern.compile("([a-z]+),([^,/]{1,40})(?:,([^,/]{1,40}),(\\d{1,5})(?:,([^/]+))?)?(/.+)?", Pattern.DOTALL);
 
     /** The contents of the result. Clients send these names in lower case. */
     public enum Kind {
@@ -79,7 +81,7 @@ public record PastQuery(Kind kind, String path, Moment at, Moment until, int las
         int last = parts.group(4) == null ? 0 : Integer.parseInt(parts.group(4));
         Optional<ChangeFilter> filter =
                 parts.group(5) == null ? Optional.of(ChangeFilter.ALL) : ChangeFilter.parse(parts.group(5));
-        if (kind.isEmpty() || at.isEmpty() || until.isEmpty() || filter.isEmpty() || last > LAST_MAX) {
+        if (kind.isEmpty() || at.isEmpty() || until.isEmpty() || filter.isEmpty() || last > OWN_LAST_MAX) {
             return Optional.empty();
         }
         long nowMs = now.toEpochMilli();

@@ -48,7 +48,7 @@ final class PastFormatsTest {
                 "log,0xffffffffffffffff",
                 "log,25:00",
                 "log,+999999999-01-01T00:00Z",
-                "log,1h,0s,1001",
+                "log,1h,0s,20001",
                 "log,1h,0s,1,erase,,",
                 "log,1h,0s,1,,6,",
                 "log,1h,0s,1,delete",

@@ -73,6 +73,8 @@ enum Parameter {
     LOG_SINCE(Place.QUERY, "since", Type.TEXT, "Lists the changes after this age, time or zxid. The default is 1h."),
     UNTIL(Place.QUERY, "until", Type.TEXT, "Lists the changes up to this age, time or zxid."),
     OPERATION(Place.QUERY, "operation", Type.TEXT, "Lists only these operations, such as delete or create,set."),
+    LOG_LIMIT(
+            Place.QUERY, "limit", Type.NUMBER, "The maximum number of changes, from 1 to 20,000. The default is 100."),
     AUTHOR(Place.QUERY, "author", Type.TEXT, "Lists only changes whose user or address contains this, ignoring case."),
     CONTAINS(Place.QUERY, "contains", Type.TEXT, "Lists only changes whose path contains this, ignoring case."),
     TEXT(

@@ -40,6 +40,7 @@ final class Past {
     private static final String REQUEST = OperatorPaths.ROOT + "/past/";
     private static final int LIMIT = 100;
     private static final SubtreeLimit OF_A_REPLY = SubtreeLimit.usual("use the shell");
+    private static final SubtreeLimit OF_A_LOG = new SubtreeLimit(PastQuery.OWN_LAST_MAX, 8 << 20, "lower the limit");
     /** A record has a stat and several lengths, which the limit of a subtree does not count. */
     private static final int RECORD_BYTES = 100;
 
@@ -71,7 +72,7 @@ final class Past {
                         exchange.path(false),
                         moment(exchange, Parameter.LOG_SINCE, "1h"),
                         moment(exchange, Parameter.UNTIL, Moment.END.toString()),
-                        exchange.number(Parameter.LIMIT, 1, PastQuery.LAST_MAX)
+                        exchange.number(Parameter.LOG_LIMIT, 1, PastQuery.OWN_LAST_MAX)
                                 .map(Long::intValue)
                                 .orElse(LIMIT),
                         filter(exchange)));
@@ -81,7 +82,7 @@ final class Past {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put(
                 "changes",
-                past.records(OF_A_REPLY).stream()
+                past.records(OF_A_LOG).stream()
                         .filter(PastRecord.Changed.class::isInstance)
                         .map(record -> change((PastRecord.Changed) record)));
         if (!past.status.message().isEmpty()) {

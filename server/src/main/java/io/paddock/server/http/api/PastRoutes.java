@@ -29,7 +29,7 @@ final class PastRoutes {
                                         Parameter.OPERATION,
                                         Parameter.AUTHOR,
                                         Parameter.CONTAINS,
-                                        Parameter.LIMIT,
+                                        Parameter.LOG_LIMIT,
                                         Parameter.READING),
                                 ApiOperation.Body.NONE,
                                 Replies.json(200, "Log", "The last changes of the period, the oldest first." + PENDING)

@@ -4,9 +4,10 @@ import {messageOf} from './failure.js';
 import {rowsOf} from './log-rows.js';
 import {openLogin, operatorsOnly} from './login.js';
 import {encoded, linkTo} from './paths.js';
-import {before, CHANGES_MAX, openRestore, openUndo} from './restore.js';
+import {before, openRestore, openUndo} from './restore.js';
 import {counted, moment} from './units.js';
 
+const CHANGES_MAX = 1000;
 const PERIODS = {'15m': '15 minutes', '1h': '1 hour', '24h': '24 hours'};
 const FIRST_PERIOD = '1h';
 /** A znode that the user only passes with the keyboard causes no replay. */

@@ -5,7 +5,8 @@ import {PAUSE_MS_MAX, rowsOf} from './log-rows.js';
 import {encoded} from './paths.js';
 import {openPlanDialog} from './plan-dialog.js';
 
-export const CHANGES_MAX = 1000;
+/** The server replays its log for each page, so a long run of deletions is read in the longest ones. */
+const RUN_PAGE = 20_000;
 
 const RECREATED = {'': 'Stop the plan', keep: 'Keep their present data', overwrite: 'Overwrite them'};
 
@@ -38,7 +39,7 @@ async function beginningOf({changes, root}, signal) {
   let [first] = changes;
   while (first.operation === 'delete') {
     const since = new Date(first.time - PAUSE_MS_MAX).toISOString();
-    const log = await ask('GET', address(`log${encoded(root)}`, {since, until: before(first.zxid), limit: CHANGES_MAX}), {signal});
+    const log = await ask('GET', address(`log${encoded(root)}`, {since, until: before(first.zxid), limit: RUN_PAGE}), {signal});
     const last = {...first, path: root};
     const [earliest] = rowsOf([...log.changes, last]).find(each => each.changes.includes(last))?.changes ?? [last];
     if (earliest === last) {
