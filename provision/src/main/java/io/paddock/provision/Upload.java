@@ -166,7 +166,8 @@ public record Upload(DesiredTree tree, Declaration declaration, int bytesMax) {
     }
 
     private static ShellFailure tooLarge(int bytesMax) {
-        return ShellFailure.refused("The file is too large for this server, which reads up to "
-                + bytesMax / BYTES_OF_A_VALUE + " names and values with " + bytesMax + " bytes; use the shell's commands export and apply");
+        return ShellFailure.refused(
+                "The file is too large for this server, which reads up to " + bytesMax / BYTES_OF_A_VALUE
+                        + " names and values with " + bytesMax + " bytes; use the shell's commands export and apply");
     }
 }

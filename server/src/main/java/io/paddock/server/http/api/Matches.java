@@ -1,7 +1,6 @@
 package io.paddock.server.http.api;
 
 import io.paddock.outcome.ErrorCode;
-import io.paddock.path.ZnodePath;
 import io.paddock.server.http.transport.HttpReply;
 import io.paddock.server.request.subtree.Member;
 import io.paddock.server.request.subtree.Selection;
@@ -9,12 +8,9 @@ import io.paddock.server.request.wire.Call;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -44,7 +40,8 @@ final class Matches {
         Map<String, Object> fields = visit(
                 exchange,
                 exchange.flag(Parameter.VALUES) ? Selection.all(root, Selection.Detail.DATA) : Selection.all(root),
-                member -> !(endsInName(member.path(), wanted) || isInValue(member, wanted)) || matches.add(member.path()));
+                member -> !(endsInName(member.path(), wanted) || isInValue(member, wanted))
+                        || matches.add(member.path()));
         fields.put("paths", matches.found);
         return Json.reply(200, fields, Map.of());
     }
@@ -71,7 +68,9 @@ final class Matches {
     }
 
     static int limit(Exchange exchange) throws Failure {
-        return exchange.number(Parameter.LIMIT, 1, LIMIT_MAX).map(Long::intValue).orElse(LIMIT);
+        return exchange.number(Parameter.LIMIT, 1, LIMIT_MAX)
+                .map(Long::intValue)
+                .orElse(LIMIT);
     }
 
     /** Visits znodes until the visitor returns false or the time is over. Returns the fields that say how far it came. */

@@ -99,11 +99,18 @@ final class PlanRoutes {
                         optional("transactions", INT.meaning("ACLs of existing znodes are set separately.")),
                         optional("warnings", listOf(TEXT)),
                         optional("counts", named("PlanCounts")),
-optional("changes", listOf(named("PlanChange")).meaning("The first 10,000 of each kind.")),
+                        optional("changes", listOf(named("PlanChange")).meaning("The first 10,000 of each kind.")),
                         optional("rollbackFile", TEXT.meaning("For the shell's rollback.")),
                         optional("reading", TEXT.meaning("For the parameter reading.")),
                         optional("percent", INT)));
-        all.put("PlanCounts", object(optional("create", INT), optional("set", INT), optional("set_acl", INT), optional("set_sequence", INT), optional("delete", INT)));
+        all.put(
+                "PlanCounts",
+                object(
+                        optional("create", INT),
+                        optional("set", INT),
+                        optional("set_acl", INT),
+                        optional("set_sequence", INT),
+                        optional("delete", INT)));
         all.put(
                 "PlanChange",
                 object(

@@ -80,7 +80,8 @@ final class Plans {
     static HttpReply ofPast(Exchange exchange) throws Failure, IOException {
         String root = exchange.path(false);
         Set<Restoration.Option> options = options(exchange);
-        String command = "restore " + Quoting.quoted(root) + " --at " + Quoting.quoted(exchange.text(Parameter.AT).orElse(""));
+        String command = "restore " + Quoting.quoted(root) + " --at "
+                + Quoting.quoted(exchange.text(Parameter.AT).orElse(""));
         SubtreeLimit limit = exchange.flag(Parameter.ROLLBACK)
                 ? SubtreeLimit.usual("for a rollback file, " + inShell(command + " --backup FILE"))
                 : SubtreeLimit.ofRestore(inShell(command));
@@ -96,7 +97,8 @@ final class Plans {
                             exchange,
                             Proposal.ofRestore(
                                     PlanningSession.treeOf(exchange, limit), records, root, others(exchange), options),
-                            fields, limit);
+                            fields,
+                            limit);
                 }));
     }
 

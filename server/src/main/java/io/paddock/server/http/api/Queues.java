@@ -48,9 +48,10 @@ final class Queues {
     }
 
     private void consider(Member member) {
-        boolean isContender = member.stat().filter(stat -> stat.ephemeralOwner() != 0).isPresent()
-                && !member.path().equals(root)
-                && SEQUENTIAL.matcher(member.path()).find();
+        boolean isContender =
+                member.stat().filter(stat -> stat.ephemeralOwner() != 0).isPresent()
+                        && !member.path().equals(root)
+                        && SEQUENTIAL.matcher(member.path()).find();
         if (isContender) {
             add(ZnodePath.parentOf(member.path()));
         }

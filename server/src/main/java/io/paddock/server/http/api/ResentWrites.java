@@ -29,7 +29,9 @@ final class ResentWrites {
         }
         if (!name.isEmpty() && !isNew(name)) {
             throw new Failure(
-                    Failure.CONFLICT, "Resent", "this request has arrived before, and its write may have been executed");
+                    Failure.CONFLICT,
+                    "Resent",
+                    "this request has arrived before, and its write may have been executed");
         }
     }
 

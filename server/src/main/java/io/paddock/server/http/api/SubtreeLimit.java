@@ -9,8 +9,9 @@ import java.util.Locale;
  * @param remedy what the caller can do with a larger one
  */
 record SubtreeLimit(int znodes, long bytes, String remedy) {
+    private static final int MIB = 1 << 20;
     private static final int ZNODES_USUAL = 10_000;
-    private static final int BYTES_USUAL = 4 << 20;
+    private static final int BYTES_USUAL = 4 * MIB;
     private static final int HEAP_FOR_A_RESTORED_ZNODE = 8 << 10;
     private static final int HEAP_FOR_A_RESTORED_BYTE = 48;
     /** A request must end within minutes, however large the heap is. */
@@ -26,12 +27,13 @@ record SubtreeLimit(int znodes, long bytes, String remedy) {
         long heap = Math.min(HEAP_MAX, Runtime.getRuntime().maxMemory());
         return new SubtreeLimit(
                 (int) Math.max(ZNODES_USUAL, heap / HEAP_FOR_A_RESTORED_ZNODE / 1000 * 1000),
-                Math.max(BYTES_USUAL, heap / HEAP_FOR_A_RESTORED_BYTE >> 20 << 20),
+                Math.max(BYTES_USUAL, heap / HEAP_FOR_A_RESTORED_BYTE / MIB * MIB),
                 remedy);
     }
 
     Failure exceeded() {
-        return tooLong(String.format(Locale.ROOT, "the subtree has more than %,d znodes or %d MiB", znodes, bytes >> 20));
+        return tooLong(
+                String.format(Locale.ROOT, "the subtree has more than %,d znodes or %d MiB", znodes, bytes / MIB));
     }
 
     Failure tooLong(String reason) {

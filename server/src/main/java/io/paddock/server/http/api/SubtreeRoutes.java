@@ -27,7 +27,7 @@ final class SubtreeRoutes {
                                 "Finds the znodes of a subtree by a part of their path, and on request of their value.",
                                 List.of(Parameter.PATH, Parameter.TEXT, Parameter.VALUES, Parameter.LIMIT),
                                 Body.NONE,
-Replies.json(200, "Matches", "The paths as of one zxid. A search takes at most 10 s.")),
+                                Replies.json(200, "Matches", "The paths as of one zxid. A search takes at most 10 s.")),
                         Matches::ofText),
                 new Route(
                         new ApiOperation(
@@ -73,7 +73,15 @@ Replies.json(200, "Matches", "The paths as of one zxid. A search takes at most 1
                         field("paths", listOf(TEXT)),
                         field("visited", INT),
                         field("complete", FLAG.meaning("False if the limit or the time has ended the search."))));
-        all.put("Queues", object(field("paths", listOf(TEXT)), field("visited", INT), field("complete", FLAG.meaning("False if the time has ended the search. Search a smaller subtree then.")), field("next", TEXT.orNull().meaning("For the parameter after, or null on the last page."))));
+        all.put(
+                "Queues",
+                object(
+                        field("paths", listOf(TEXT)),
+                        field("visited", INT),
+                        field(
+                                "complete",
+                                FLAG.meaning("False if the time has ended the search. Search a smaller subtree then.")),
+                        field("next", TEXT.orNull().meaning("For the parameter after, or null on the last page."))));
         all.put(
                 "Listing",
                 object(

@@ -56,7 +56,7 @@ async function locksAt(paths, signal) {
   signal.throwIfAborted();
   // The parts of a semaphore lead to the same lock.
   return [...new Map(found.map(lock => [lock.path, lock])).values()]
-    .filter(({failure, contenderCount}) => (failure ? failure.status !== 404 : contenderCount > 0));
+    .filter(({failure, contenderCount, unknown}) => (failure ? failure.status !== 404 : contenderCount + unknown.length > 0));
 }
 
 function section(lock) {

@@ -111,13 +111,20 @@ final class PlanRoutesTest {
         Random random = new Random(from);
         return IntStream.range(from, from + count)
                 .mapToObj(number -> {
-                    byte[] value = new byte[200];
+                    byte[] value = new byte[180];
                     random.nextBytes(value);
-                    return String.format(Locale.ROOT, """
+                    return String.format(
+                            Locale.ROOT,
+                            """
                             {"create": "%s/%s%05d", "data": "%s", "encoding": "base64", "acl": [
                               {"scheme": "auth", "id": "", "permissions": "cdrwa"},
                               {"scheme": "ip", "id": "10.0.%d.%d", "permissions": "r"}]}""",
-                            parent, "long: ä".repeat(16), number, Base64.getEncoder().encodeToString(value), number / 256, number % 256);
+                            parent,
+                            "long: ä".repeat(16),
+                            number,
+                            Base64.getEncoder().encodeToString(value),
+                            number / 256,
+                            number % 256);
                 })
                 .collect(Collectors.joining(",", "{\"steps\": [", "]}"));
     }
@@ -128,20 +135,21 @@ final class PlanRoutesTest {
 
     @Test
     void anExportAtTheLimitReturnsAndALargerOneNamesTheCommandOfTheShell() throws Exception {
-            plant("/full", "{}");
-            for (int from = 0; from < 9999; from += 101) {
-                ok("POST /imports", heavyChildren("/full", from, 101));
-            }
-            String yaml = export("/full");
-            String json = ok("GET /exports/full?format=json", "").get("text").asString();
-            ok("DELETE /znodes/full?recursive=true", "");
-            apply("POST /plans?format=json", json);
-            assertThat(withoutNumbers(export("/full")).equals(withoutNumbers(yaml))).isTrue();
-            assertThat(ok("POST /plans?prune=true", yaml).get("changes").findValuesAsString("change")).isSubsetOf("set_sequence");
+        plant("/full", "{}");
+        for (int from = 0; from < 9999; from += 101) {
+            ok("POST /imports", heavyChildren("/full", from, 101));
+        }
+        String yaml = export("/full");
+        String json = ok("GET /exports/full?format=json", "").get("text").asString();
+        ok("DELETE /znodes/full?recursive=true", "");
+        apply("POST /plans?format=json", json);
+        assertThat(withoutNumbers(export("/full")).equals(withoutNumbers(yaml))).isTrue();
+        assertThat(ok("POST /plans?prune=true", yaml).get("changes").findValuesAsString("change"))
+                .isSubsetOf("set_sequence");
 
-            ok("POST /imports", heavyChildren("/full", 9999, 101));
-            assertThat(server.send("GET /exports/full", "").body()).contains("10,000 znodes", "export /full FILE");
-            assertThat(server.send("POST /plans", yaml).body()).contains("nothing was changed", "apply FILE --root /full");
+        ok("POST /imports", heavyChildren("/full", 9999, 101));
+        assertThat(server.send("GET /exports/full", "").body()).contains("10,000 znodes", "export /full FILE");
+        assertThat(server.send("POST /plans", yaml).body()).contains("nothing was changed", "apply FILE --root /full");
     }
 
     @Test
@@ -163,6 +171,21 @@ final class PlanRoutesTest {
         assertThat(List.of(ofOutdated, ofOtherFile, ofRepeated)).containsOnly(412);
         assertThat(untouched).contains("old", "job");
         assertThat(export("/reviewed")).contains("new").doesNotContain("job");
+    }
+
+    @Test
+    void aResentApprovalDoesNotDenyThatThePlanWasApplied() throws Exception {
+        String request = "POST /plans?root=/resent&approve=" + fingerprint("POST /plans?root=/resent", "a: b");
+
+        HttpResponse<String> first = server.send(request, "a: b", "X-Send-Once", "one");
+        HttpResponse<String> copy = server.send(request, "a: b", "X-Send-Once", "one");
+        HttpResponse<String> other = server.send(request, "a: b", "X-Send-Once", "two");
+        HttpResponse<String> tooLong = server.send(request, "a: b", "X-Send-Once", "x".repeat(65));
+
+        assertThat(List.of(first, copy, other, tooLong))
+                .map(HttpResponse::statusCode)
+                .containsExactly(200, 409, 412, 400);
+        assertThat(copy.body()).contains("Resent", "may have been executed");
     }
 
     @Test

@@ -2,33 +2,19 @@ package io.paddock.cluster.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.paddock.cluster.ensemble.FreePorts;
-import io.paddock.cluster.ensemble.LocalEnsemble;
-import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
-import io.paddock.command.EnsembleFormat;
-import io.paddock.shell.EmbeddedShell;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -39,8 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.openqa.selenium.Keys;
 
 /** The jobs of an operator and of a tenant, in a small window, on a server that enforces access rules. */
@@ -174,7 +158,10 @@ final class ConsoleJobsTest {
         server.create("/big");
         List<String> children = createChildren("/big", 12_000);
         for (int begin = 0; begin < children.size(); begin += 4000) {
-            zookeeper().multi(children.subList(begin, begin + 4000).stream().map(path -> Op.delete(path, -1)).toList());
+            zookeeper()
+                    .multi(children.subList(begin, begin + 4000).stream()
+                            .map(path -> Op.delete(path, -1))
+                            .toList());
         }
         zookeeper().delete("/big", -1);
         show("/big");
@@ -185,13 +172,17 @@ final class ConsoleJobsTest {
         browser.push("dialog button", "download the rollback file");
         browser.see("dialog .error", "restore /big --at 0x");
         browser.photograph("restore-large");
-        finish("Apply");
+        browser.push("dialog button", "Apply 12");
+        // The driver would need minutes for the text of this dialog.
+        browser.awaitResult("return document.querySelector('dialog') ? null : true");
         browser.push(".actions button", "Export");
         browser.push("dialog button", "Download");
 
         browser.see("dialog .error", "export /big FILE");
         assertThat(zookeeper().exists("/big", false).getNumChildren()).isEqualTo(12_000);
-        assertThat(zookeeper().getData(children.getLast(), false, null)).asString(StandardCharsets.UTF_8).endsWith("c011999");
+        assertThat(zookeeper().getData(children.getLast(), false, null))
+                .asString(StandardCharsets.UTF_8)
+                .endsWith("c011999");
     }
 
     @Test
@@ -217,9 +208,9 @@ final class ConsoleJobsTest {
 
     @Test
     void theHoldersOfLocksAndTheQueueOfASemaphoreAreVisible() throws Exception {
-        server.create("/jobs", "/jobs/mutex", "/jobs/sem", "/jobs/sem/leases", "/jobs/sem/locks");
+        server.create("/jobs", "/jobs/mutex", "/jobs/sem", "/jobs/sem/leases", "/jobs/sem/locks", "/jobs/vote");
         try (OfficialClient holder = server.connect()) {
-            for (String name : List.of("mutex/a-lock-", "mutex/b-lock-", "sem/leases/_c_a-lease-")) {
+            for (String name : List.of("mutex/a-lock-", "mutex/b-lock-", "sem/leases/_c_a-lease-", "vote/n_")) {
                 holder.zookeeper().create("/jobs/" + name, null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL);
             }
             show("/jobs/mutex");
@@ -236,6 +227,7 @@ final class ConsoleJobsTest {
             browser.push("nav a", "Locks");
             browser.see(".locks h2", "/jobs/mutex");
             browser.see(".locks h2", "/jobs/sem");
+            browser.see(".locks td", "Unknown: n_");
             browser.photograph("locks");
         }
         browser.see(".locks", "No lock is held");
@@ -246,7 +238,11 @@ final class ConsoleJobsTest {
         server.create("/lots");
         List<String> locks = createChildren("/lots", 120);
         try (OfficialClient holder = server.connect()) {
-            holder.zookeeper().multi(locks.stream().map(lock -> Op.create(lock + "/a-lock-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL)).toList());
+            holder.zookeeper()
+                    .multi(locks.stream()
+                            .map(lock -> Op.create(
+                                    lock + "/a-lock-", null, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL_SEQUENTIAL))
+                            .toList());
             browser.go("#/locks");
             List<String> shown = new ArrayList<>();
 
@@ -255,7 +251,11 @@ final class ConsoleJobsTest {
                     browser.push(".locks button", "Next");
                 }
                 browser.see(".position", position);
-                shown.addAll(browser.run("return [...document.querySelectorAll('.locks h2')].map(each => each.innerText).join('\\n')").toString().lines().toList());
+                shown.addAll(browser.run(
+                                "return [...document.querySelectorAll('.locks h2')].map(each => each.innerText).join('\\n')")
+                        .toString()
+                        .lines()
+                        .toList());
             }
 
             assertThat(shown).isEqualTo(locks);

@@ -46,7 +46,9 @@ final class OperatedServer implements AutoCloseable {
                 LocalEnsemble.start(ConsoleUser.settings(port)
                         .withConfig("enforceQuota", "true")
                         .withConfig("maxSessionTimeout", String.valueOf(SESSION_MS))
-                        .withConfig("paddock.operators", "digest:" + DigestAuthenticationProvider.generateDigest(OPERATOR))),
+                        .withConfig(
+                                "paddock.operators",
+                                "digest:" + DigestAuthenticationProvider.generateDigest(OPERATOR))),
                 port);
         try {
             server.awaitServing();
@@ -91,7 +93,10 @@ final class OperatedServer implements AutoCloseable {
         zookeeper()
                 .multi(Stream.of(paths)
                         .map(path -> Op.create(
-                                path, ("in " + path).getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT))
+                                path,
+                                ("in " + path).getBytes(StandardCharsets.UTF_8),
+                                Ids.OPEN_ACL_UNSAFE,
+                                CreateMode.PERSISTENT))
                         .toList());
     }
 

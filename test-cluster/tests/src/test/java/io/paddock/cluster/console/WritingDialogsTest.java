@@ -119,12 +119,18 @@ final class WritingDialogsTest {
         };
         return Stream.of(
                 ofZnode("edit", () -> version("/w/edit") == 1, opening("Edit", () -> browser.edit("mine")), review),
-                ofZnode("create", () -> zookeeper().exists("/w/create", false).getNumChildren() == 2, opening("New child", () -> {
-                    browser.set("path", "job-");
-                    browser.set("kind", "sequential");
-                })),
+                ofZnode(
+                        "create",
+                        () -> zookeeper().exists("/w/create", false).getNumChildren() == 2,
+                        opening("New child", () -> {
+                            browser.set("path", "job-");
+                            browser.set("kind", "sequential");
+                        })),
                 ofZnode("copy", () -> exists("/w/copied/a"), opening("Copy", () -> browser.set("to", "/w/copied"))),
-                ofZnode("delete", () -> !exists("/w/delete"), opening("Delete", () -> browser.set("confirmation", "delete"))),
+                ofZnode(
+                        "delete",
+                        () -> !exists("/w/delete"),
+                        opening("Delete", () -> browser.set("confirmation", "delete"))),
                 ofZnode(
                         "protect",
                         () -> zookeeper().exists("/w/protect/a", false).getAversion() == 1,
@@ -157,7 +163,11 @@ final class WritingDialogsTest {
                         "#/load",
                         () -> server.api("GET limits", "").contains("digest:slowed"),
                         opening("Limit a client", () -> browser.set("client", "digest:slowed"))),
-                dialog("add a tenant", "#/tenants", () -> exists("/added"), opening("Add a tenant", () -> browser.set("tenant", "added"))),
+                dialog(
+                        "add a tenant",
+                        "#/tenants",
+                        () -> exists("/added"),
+                        opening("Add a tenant", () -> browser.set("tenant", "added"))),
                 dialog(
                         "change a tenant",
                         "#/tenants/changed",
@@ -215,7 +225,8 @@ final class WritingDialogsTest {
     private static List<Object> state() throws Exception {
         List<Object> state = new ArrayList<>(
                 List.of(zookeeper().exists("/", false), server.api("GET tenants", ""), server.api("GET limits", "")));
-        for (String path : ZKUtil.listSubTreeBFS(zookeeper(), "/w").stream().sorted().toList()) {
+        for (String path :
+                ZKUtil.listSubTreeBFS(zookeeper(), "/w").stream().sorted().toList()) {
             state.add(path + " " + zookeeper().exists(path, false));
         }
         return state;
@@ -254,9 +265,7 @@ final class WritingDialogsTest {
 
         assertThat(browser.awaitResult("""
                 const dialog = document.querySelector('dialog');
-                return dialog ? dialog.querySelector('p.error:not(:empty)')?.textContent : 'The dialog has closed.'"""))
-                .asString()
-                .contains("may or may not have been made");
+                return dialog ? dialog.querySelector('p.error:not(:empty)')?.textContent : 'The dialog has closed.'""")).asString().contains("may or may not have been made");
         browser.see("dialog p.error", "may or may not");
         cancel();
         assertThat(dialog.isDoneOnce().holds()).isTrue();
