@@ -64,6 +64,7 @@ final class AclSchedule {
             throws KeeperException, InterruptedException {
         AclSchedule schedule = new AclSchedule(permissions, existing);
         steps.forEach(step -> schedule.noteNeeds(step, numbered, isAtOnce));
+        schedule.checkEntries(steps);
         for (PlanStep step : steps) {
             if (step.kind() == PlanStep.Kind.CREATE) {
                 schedule.addCreation(step);
@@ -79,6 +80,19 @@ final class AclSchedule {
             }
         }
         return schedule;
+    }
+
+    private void checkEntries(List<PlanStep> steps) throws KeeperException, InterruptedException {
+        List<PlanStep> withAcls = steps.stream()
+                .filter(step -> step.kind() == PlanStep.Kind.CREATE || step.kind() == PlanStep.Kind.SET_ACL)
+                .toList();
+        if (!withAcls.isEmpty()) {
+            Set<ACL> entries = new LinkedHashSet<>();
+            withAcls.forEach(step -> entries.addAll(step.after().acl()));
+            String first = withAcls.getFirst().path();
+            permissions.checkInGroups(
+                    entries, ZnodePaths.innermost(existing.keySet(), first).orElse("/"), first);
+        }
     }
 
     /** Returns a sentence for each permission that the steps need, unless everybody has it. */

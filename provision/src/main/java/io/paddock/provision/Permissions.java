@@ -1,5 +1,6 @@
 package io.paddock.provision;
 
+import io.paddock.provision.tree.AclText;
 import io.paddock.provision.tree.Content;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.HiddenAcl;
@@ -33,6 +34,9 @@ public final class Permissions {
     private static final String PROBE = ".paddock-probe";
     private static final Set<String> LOGINS = Set.of("digest", "sasl", "x509");
     private static final int NO_VERSION = -2;
+    /** The length of the ACL entries that one request checks. */
+    private static final int ENTRIES_CHARS = 4096;
+
     private static final List<ACL> OPEN = ZooDefs.Ids.OPEN_ACL_UNSAFE;
 
     private final Tree tree;
@@ -40,6 +44,8 @@ public final class Permissions {
     private final boolean isAssuming;
     private final Map<List<Object>, Code> answers = new HashMap<>();
     private Optional<Boolean> hasAccessRules = Optional.empty();
+
+    private final Set<ACL> validEntries = new HashSet<>();
 
     /** The znodes that are known to lie within a grant of the access rules. */
     private final Set<String> granted = new HashSet<>();
@@ -141,11 +147,32 @@ public final class Permissions {
                 == Code.OK;
     }
 
+    /**
+     * Lets the server check ACL entries in groups, because thousands of different ACLs would take minutes one by one.
+     * {@link #isValid} still asks for the entries of a group that fails, and for the last few.
+     */
+    void checkInGroups(Set<ACL> entries, String existing, String wanted) throws KeeperException, InterruptedException {
+        List<ACL> group = new ArrayList<>();
+        int chars = 0;
+        for (ACL entry : entries) {
+            group.add(entry);
+            chars += AclText.text(List.of(entry)).length();
+            if (chars >= ENTRIES_CHARS) {
+                if (attempt(List.of(creation(probeBelow(existing, wanted), group))) == Code.OK) {
+                    validEntries.addAll(group);
+                }
+                group = new ArrayList<>();
+                chars = 0;
+            }
+        }
+    }
+
     /** Returns whether the server accepts an ACL for a child of this existing znode. */
     boolean isValid(List<ACL> acl, String existing, String wanted) throws KeeperException, InterruptedException {
         return acl.stream()
                         .allMatch(entry -> entry.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE)
-                                || identities.contains(entry.getId()))
+                                || identities.contains(entry.getId())
+                                || validEntries.contains(entry))
                 || ask(List.of("valid", acl), () -> attempt(List.of(creation(probeBelow(existing, wanted), acl))))
                         != Code.INVALIDACL;
     }

@@ -153,6 +153,22 @@ final class PlanRoutesTest {
     }
 
     @Test
+    void aPlanChecksManyAclsInFewRequestsAndStillFindsAnInvalidOne() throws Exception {
+        String source = IntStream.range(0, 1000)
+                .mapToObj(number -> "n" + number + ": {$acl: 'digest:user" + number + ":" + "h".repeat(28) + ":r'}\n")
+                .collect(Collectors.joining());
+        long before = Long.decode(ok("GET /trees/zookeeper", "").get("zxid").asString());
+
+        ok("POST /plans?root=/users", source);
+        long after = Long.decode(ok("GET /trees/zookeeper", "").get("zxid").asString());
+        HttpResponse<String> invalid = server.send("POST /plans?root=/users", "a: {$acl: 'ip:nowhere:r'}\n" + source);
+
+        assertThat(after - before).isLessThan(200);
+        assertThat(invalid.statusCode()).isBetween(400, 499);
+        assertThat(invalid.body()).contains("/users/a");
+    }
+
+    @Test
     void anApprovalAppliesOnlyThePlanThatWasReviewedAndOnlyOnce() throws Exception {
         plant("/reviewed", "{a: old, job: one}");
         String request = "POST /plans?root=/reviewed&prune=true";
