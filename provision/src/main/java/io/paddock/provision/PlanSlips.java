@@ -2,10 +2,17 @@ package io.paddock.provision;
 
 import io.paddock.provision.text.Quoting;
 import io.paddock.provision.tree.Content;
+import io.paddock.provision.tree.FetchedZnode;
+import io.paddock.provision.tree.Tree;
 import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.outcome.ShellFailure;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 
 /** Finds the changes of a plan that an empty variable, a forgotten ACL or a mistyped option has probably caused. */
@@ -51,8 +58,69 @@ public final class PlanSlips {
         }
     }
 
+    /** Fails if a source lacks an ACL for one of its secrets, or for a new znode below a protected one. */
+    public static void refuseForgottenAcls(Tree tree, DesiredTree desired, Plan plan)
+            throws KeeperException, InterruptedException {
+        List<String> exposed = openBelowProtected(tree, desired, plan);
+        if (exposed.isEmpty() && plan.secrets().isEmpty()) {
+            return;
+        }
+        RuleProtection rules = RuleProtection.of(tree, plan.root());
+        refuseOpenSecrets(desired, plan, rules);
+        for (String path : exposed) {
+            if (!rules.surelyCovers(path)) {
+                throw SourceNode.failure(
+                        desired.znodes().get(ZnodePaths.relative(plan.root(), path)).where(),
+                        "everybody could read and change the new znode " + path + ", because it does not inherit the"
+                                + " ACL that protects the znode above it; give it an ACL with $acl or $subtreeAcl, such"
+                                + " as \"auth::cdrwa\", or \"" + Export.OPEN + "\" if it is to be open");
+            }
+        }
+    }
+
+    /** Returns the new znodes for which the source states no ACL, and whose parents not everybody may read. */
+    private static List<String> openBelowProtected(Tree tree, DesiredTree desired, Plan plan)
+            throws KeeperException, InterruptedException {
+        // The steps for a parent come before those for its children.
+        Map<String, List<ACL>> newAcls = new HashMap<>();
+        Map<String, Boolean> isProtected = new HashMap<>();
+        List<String> exposed = new ArrayList<>();
+        for (PlanStep step : plan.changes()) {
+            if (step.kind() == PlanStep.Kind.CREATE || step.kind() == PlanStep.Kind.SET_ACL) {
+                newAcls.put(step.path(), step.after().acl());
+            }
+            if (step.kind() != PlanStep.Kind.CREATE) {
+                continue;
+            }
+            String parent = ZnodePaths.parent(step.path());
+            if (!isProtected.containsKey(parent)) {
+                List<ACL> acl = newAcls.containsKey(parent) ? newAcls.get(parent) : presentAcl(tree, plan, parent);
+                isProtected.put(parent, !Permissions.isReadableByEverybody(acl));
+            }
+            if (isProtected.get(parent)
+                    && !desired.znodes().get(ZnodePaths.relative(plan.root(), step.path())).isAclGiven()) {
+                exposed.add(step.path());
+            }
+        }
+        return exposed;
+    }
+
+    /** Returns the ACL of the nearest existing znode at or above a path. It is empty if this session may not read it. */
+    private static List<ACL> presentAcl(Tree tree, Plan plan, String path)
+            throws KeeperException, InterruptedException {
+        Optional<FetchedZnode> found = Optional.ofNullable(plan.actual().get(path));
+        for (String at = path; found.isEmpty(); at = ZnodePaths.parent(at)) {
+            found = Apply.withoutData(tree, at);
+            if (found.isEmpty() && at.equals("/")) {
+                // The chroot is missing, which the apply reports.
+                return ZooDefs.Ids.OPEN_ACL_UNSAFE;
+            }
+        }
+        return found.get().acl();
+    }
+
     /** Fails if everybody could read a secret of the source, unless the source states that ACL for this very znode. */
-    public static void refuseOpenSecrets(DesiredTree desired, Plan plan, RuleProtection rules) {
+    private static void refuseOpenSecrets(DesiredTree desired, Plan plan, RuleProtection rules) {
         List<String> secrets = desired.secrets();
         Map<String, List<ACL>> acls = secrets.isEmpty() ? Map.of() : plan.aclsAfter();
         for (String relative : secrets) {

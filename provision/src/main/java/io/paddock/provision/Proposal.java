@@ -102,9 +102,7 @@ public final class Proposal {
             NavigableMap<String, FetchedZnode> actual = planner.read(tree, count -> {});
             Markers markers = planner.markers(tree, actual);
             Plan plan = planner.plan(source.tree(), actual, markers);
-            if (!plan.secrets().isEmpty()) {
-                PlanSlips.refuseOpenSecrets(source.tree(), plan, RuleProtection.of(tree, root));
-            }
+            PlanSlips.refuseForgottenAcls(tree, source.tree(), plan);
             List<String> warnings = new ArrayList<>();
             if (!declared.root().isEmpty() && !declared.root().equals(root)) {
                 warnings.add("the file belongs to " + declared.root() + ", but goes to " + root);

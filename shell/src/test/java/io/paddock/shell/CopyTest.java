@@ -111,7 +111,7 @@ class CopyTest {
 
         assertThat(ann(
                         0,
-                        "apply " + source("a: {$acl: 'auth::rwa', $data: fresh, b: 1}") + YES
+                        "apply " + source("a: {$acl: 'auth::rwa', $data: fresh, b: {$acl: 'auth::r'}}") + YES
                                 + " --root /; get /a; getAcl /a"))
                 .contains("fresh", ": rwa")
                 .doesNotContain(": c");
@@ -161,6 +161,40 @@ class CopyTest {
 
         assertThat(stranger(1, "rollback --dry-run " + backup))
                 .contains("/a has children that the plan does not delete");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "create /app x auth::cdrwa | /app | a: %s | /app/a",
+                "create /app x auth::cdrwa | /app/new/root | %s | /app/new/root",
+                "create /app | /app | db: {$acl: 'auth::cdrwa', a: %s} | /app/db/a",
+                "create -p /app/db | /app | db: {$acl: 'auth::cdrwa', a: %s} | /app/db/a"
+            })
+    void aNewZnodeBelowAProtectedOneNeedsAnAcl(String before, String root, String yaml, String path)
+            throws IOException {
+        ann(0, before);
+        String file = source(yaml.formatted("{$data: hunter2}")) + " --root " + root;
+
+        assertThat(ann(2, "plan " + file)).contains("everybody could read and change the new znode " + path + ",");
+        assertThat(ann(2, "apply " + file + YES)).contains("$subtreeAcl").doesNotContain("hunter2");
+
+        ann(1, "stat " + path);
+        source(yaml.formatted("{$data: hunter2, $subtreeAcl: 'auth::cdrwa', b: 1}"));
+        ann(0, "apply " + file + YES);
+        stranger(4, "get " + path + "/b");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a: {$acl: 'world:anyone:cdrwa', b: shown}", "{$exact: true, a: {b: shown}}"})
+    void aSourceMayOpenANewZnodeBelowAProtectedOne(String yaml) throws IOException {
+        ann(0, "create /top x auth::cdrwa; create /top/app x auth::cdrwa");
+
+        ann(0, "apply " + source(yaml) + " --root /top/app" + YES);
+
+        assertThat(stranger(0, "get /top/app/a/b")).isEqualTo("shown\n");
     }
 
     @Test

@@ -90,7 +90,7 @@ final class PlanRoutesTest {
     void anExportOfManyZnodesAndALongValueReturnsToItsPlace(String format) throws Exception {
         String root = "/" + format + "/exp";
         plant("/" + format, "{$data: parent, $acl: 'auth::cdrwa'}");
-        plant(root, children(1201) + "ttl: {$ttl: 3600000, $acl: 'auth::cdrwa', $sequence: 7}");
+        plant(root, children(1201) + "ttl: {$ttl: 3600000, $acl: 'auth::cdrwa', $sequence: 7}\n$exact: true");
         byte[] value = new byte[ApiServer.DATA_BYTES_MAX * 9 / 10];
         new Random(1).nextBytes(value);
         server.sendAs("me:secret", "PUT /znodes" + root + "/long", value);
@@ -267,7 +267,7 @@ final class PlanRoutesTest {
 
     @Test
     void oneAclProtectsEveryZnodeOfASubtree() throws Exception {
-        plant("/shield", children(450) + "own: {$acl: 'auth::cdrwa,ip:10.0.0.1:r', deep: x}");
+        plant("/shield", children(450) + "own: {$acl: 'auth::cdrwa,ip:10.0.0.1:r', deep: x}\n$exact: true");
 
         JsonNode planned = ok("PUT /subtree-acls/shield?dryRun=true", MINE);
         int beforeIt = asStranger("GET /znodes/shield/own/deep", "").statusCode();

@@ -7,7 +7,6 @@ import io.paddock.provision.Origin;
 import io.paddock.provision.Plan;
 import io.paddock.provision.PlanSlips;
 import io.paddock.provision.Planner;
-import io.paddock.provision.RuleProtection;
 import io.paddock.provision.Scope;
 import io.paddock.provision.SourceFormat;
 import io.paddock.provision.SourceReader;
@@ -66,10 +65,7 @@ record SourcePlan(Scope scope, Plan plan, DesiredTree desired, Optional<String> 
         Plan confirmed = planner.changedOverlays(actual)
                 .map(change -> confirmed(call, plan, change))
                 .orElse(plan);
-        if (!plan.secrets().isEmpty()) {
-            PlanSlips.refuseOpenSecrets(
-                    desired, plan, RuleProtection.of(new ClientTree(call.zooKeeper()), scope.root()));
-        }
+        PlanSlips.refuseForgottenAcls(new ClientTree(call.zooKeeper()), desired, plan);
         if (call.name().equals("plan")
                 && !call.has("--source")
                 && scope.declaration().name().isEmpty()) {
