@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -40,6 +41,7 @@ final class AclSchedule {
     private final Map<Integer, Set<String>> restricted = new TreeMap<>();
 
     private final Map<String, List<ACL>> atCreation = new HashMap<>();
+    private final Map<String, Integer> versionsAfter = new HashMap<>();
     private final List<AclChange> early = new ArrayList<>();
     private final List<AclChange> late = new ArrayList<>();
 
@@ -129,6 +131,11 @@ final class AclSchedule {
         return late;
     }
 
+    /** Returns the version that the ACL of an existing znode has after its changes. */
+    int versionAfter(String path) {
+        return Objects.requireNonNull(versionsAfter.get(path), path);
+    }
+
     List<ACL> atCreation(PlanStep step) {
         return atCreation.getOrDefault(step.path(), step.after().acl());
     }
@@ -204,8 +211,9 @@ final class AclSchedule {
             needs.remove(path);
         }
         if (!first.equals(Optional.of(acl))) {
-            late.add(new AclChange(path, acl, version));
+            late.add(new AclChange(path, acl, version++));
         }
+        versionsAfter.put(path, version);
     }
 
     /** A session without a login can only name everybody, which it does not do if that could disclose data. */

@@ -73,6 +73,8 @@ public final class Apply {
     /** The parents that the plan lacks, and that are created for it. */
     private final List<PlanStep> parents = new ArrayList<>();
 
+    private final List<String> rejectedAcls = new ArrayList<>();
+
     private boolean isMarking;
 
     /** Follows the requests of an apply. Steps count from 1. */
@@ -351,6 +353,16 @@ public final class Apply {
         return stepNumbers.getOrDefault(kind + path, 0);
     }
 
+    /** Returns the version of an ACL that the requests change, after the last of them. */
+    int aclVersionAfter(String path) {
+        return acls.versionAfter(path);
+    }
+
+    /** Returns the znodes whose ACLs the server has rejected in {@link #run}, if it has answered every request. */
+    public List<String> rejectedAcls() {
+        return List.copyOf(rejectedAcls);
+    }
+
     /** Returns the number that the progress reaches. */
     public int stepCount() {
         return acls.early().size() + writes.size() + acls.late().size();
@@ -417,7 +429,7 @@ public final class Apply {
     }
 
     /** The changes after a failed one were under way already. If any of them was made, the whole group stays in doubt. */
-    private static ShellFailure aclFailure(
+    private ShellFailure aclFailure(
             List<AclChange> group, List<KeeperException.Code> outcomes, int doneBefore, Progress progress) {
         int first = (int)
                 outcomes.stream().takeWhile(KeeperException.Code.OK::equals).count();
@@ -427,7 +439,12 @@ public final class Apply {
                         KeeperException.create(outcomes.get(at), group.get(at).path()));
             }
         }
-        int applied = Collections.frequency(outcomes, KeeperException.Code.OK);
+        for (int at = first; at < group.size(); at++) {
+            if (outcomes.get(at) != KeeperException.Code.OK) {
+                rejectedAcls.add(group.get(at).path());
+            }
+        }
+        int applied = group.size() - rejectedAcls.size();
         if (applied == first) {
             progress.written(doneBefore + first);
         }

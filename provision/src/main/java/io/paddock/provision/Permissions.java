@@ -91,7 +91,7 @@ public final class Permissions {
                 .toList());
     }
 
-    private static boolean grants(List<ACL> acl, int permissions, List<Id> identities) {
+    static boolean grants(List<ACL> acl, int permissions, List<Id> identities) {
         int granted = 0;
         for (ACL entry : acl) {
             if (entry.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE) || identities.contains(entry.getId())) {

@@ -25,12 +25,19 @@ import org.apache.zookeeper.KeeperException;
  *
  * <p>If a znode has changed since a complete apply, the user decides. An incomplete apply has left a state that nobody
  * wanted, often because of that very change, so its rollback keeps the change and undoes the rest.
+ *
+ * <p>Another client may have set the very ACL that the apply wanted, to close a znode on purpose. So an ACL is only
+ * opened again if the file shows that the apply has written it, and that nobody has written it since.
  */
 public final class Rollback {
     private final SourceNode backup;
     private final Journal journal;
     private final String root;
     private final List<Undo> entries;
+
+    /** The znodes whose ACLs the server has rejected. If there is one, the server has answered every request. */
+    private final Set<String> rejectedAcls;
+
     private final Set<RollbackFile.Option> options;
     private final List<String> warnings = new ArrayList<>();
 
@@ -51,6 +58,7 @@ public final class Rollback {
                 .map(RollbackFile::parse)
                 .sorted(Comparator.comparing(Undo::path, ZnodePaths.ORDER))
                 .toList();
+        this.rejectedAcls = Set.copyOf(backup.textsOf(RollbackFile.REJECTED_ACLS));
         this.options = options;
     }
 
@@ -122,7 +130,7 @@ public final class Rollback {
     /** Any part of a group of ACLs may have been applied, so each ACL speaks for itself. */
     private boolean wasWritten(Undo undo, int writtenSteps, Map<String, FetchedZnode> actual) {
         if (undo.kind() == PlanStep.Kind.SET_ACL && isUnanswered(undo.step())) {
-            return undo.isAsWritten(actual.get(undo.path()), true);
+            return !rejectedAcls.contains(undo.path()) && undo.isAsWritten(actual.get(undo.path()), true);
         }
         return undo.step() <= writtenSteps;
     }
@@ -215,7 +223,11 @@ public final class Rollback {
     private boolean admits(Undo undo, Map<String, FetchedZnode> actual, Set<String> returning) {
         String path = undo.path();
         FetchedZnode now = actual.get(path);
-        if (undo.isAsWritten(now, !journal.isComplete()) && !(isKeeping() && undo.hasOtherAcl(now))) {
+        boolean isAsWritten = undo.isAsWritten(now, !journal.isComplete());
+        if (isAsWritten && now != null && undo.opens(now) && mayBeOfAnotherClient(undo, now)) {
+            return admitsOpening(path);
+        }
+        if (isAsWritten && !(isKeeping() && undo.hasOtherAcl(now))) {
             boolean isOrphan = !path.equals(root)
                     && !actual.containsKey(ZnodePaths.parent(path))
                     && !returning.contains(ZnodePaths.parent(path));
@@ -235,6 +247,25 @@ public final class Rollback {
                             + " and --keep-changed undoes only the rest");
         }
         return true;
+    }
+
+    private boolean mayBeOfAnotherClient(Undo undo, FetchedZnode now) {
+        return now.stat().getAversion() > undo.afterAversion()
+                || rejectedAcls.contains(undo.path())
+                || (rejectedAcls.isEmpty() && isUnanswered(undo.step()));
+    }
+
+    private boolean admitsOpening(String path) {
+        String doubt = "somebody else may have set the same ACL on " + path + " as the apply";
+        if (options.contains(RollbackFile.Option.FORCE)) {
+            return true;
+        }
+        if (!isKeeping()) {
+            throw ShellFailure.refused("The rollback would widen an ACL, but " + doubt
+                    + "; --force rolls back anyway, and --keep-changed undoes only the rest");
+        }
+        warnings.add(doubt + ", so that ACL stays; --force restores the earlier one, which allows more");
+        return false;
     }
 
     /** Takes and returns deletions with the children first. */

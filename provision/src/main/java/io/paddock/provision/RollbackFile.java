@@ -28,6 +28,8 @@ import java.util.Map;
  * <p>The file contains digests of what the apply wrote, so that a rollback can detect later changes.
  */
 public final class RollbackFile {
+    static final String REJECTED_ACLS = "rejectedAcls";
+
     private RollbackFile() {}
 
     /** The options of a rollback. */
@@ -140,6 +142,14 @@ public final class RollbackFile {
         TargetFile.write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
+    /** Adds the znodes whose ACLs the server has rejected, which the {@link Journal} cannot tell from their group. */
+    public static void addRejectedAcls(Path file, List<String> paths) throws IOException, InterruptedException {
+        String before = Files.readString(file);
+        String text = before.substring(0, before.lastIndexOf('}')) + "," + Json.string(REJECTED_ACLS) + ":"
+                + Json.strings(paths) + "}\n";
+        TargetFile.write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
     /** Returns the children that the source owned, or null unless the plan gives it the whole subtree by adoption. */
     private static Json ownedBeforeAdoption(Scope scope, Plan plan) {
         if (plan.ownership().isPartial()) {
@@ -225,6 +235,9 @@ public final class RollbackFile {
                     .and(
                             "mzxid",
                             Json.hex(plan.actual().get(change.path()).stat().getMzxid()));
+        }
+        if (change.kind() == PlanStep.Kind.SET_ACL) {
+            json = json.and("afterAversion", Json.number(apply.aclVersionAfter(change.path())));
         }
         return json.and("afterDigest", Json.string(Digest.of(change.after().content())))
                 .and("afterAcl", Json.string(AclText.text(change.after().acl())));

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param isSecret whether the data must not be printed
  * @param step the number of the step that makes the change; 0 in files without a {@link Journal}
  * @param mzxid that of the previous state; -1 if it is unknown
+ * @param afterAversion the version of the ACL after the whole apply; the highest one if it is unknown
  */
 record Undo(
         PlanStep.Kind kind,
@@ -29,7 +30,8 @@ record Undo(
         String afterAcl,
         boolean isSecret,
         int step,
-        long mzxid) {
+        long mzxid,
+        int afterAversion) {
     static Undo of(SourceNode entry) {
         PlanStep.Kind kind =
                 PlanStep.Kind.valueOf(RollbackFile.field(entry, "change").text());
@@ -41,7 +43,10 @@ record Undo(
                 RollbackFile.field(entry, "afterAcl").text(),
                 RollbackFile.field(entry, "secret").text().equals("true"),
                 entry.textOf("step").isEmpty() ? 0 : Integer.parseInt(entry.textOf("step")),
-                entry.textOf("mzxid").isEmpty() ? -1 : Long.decode(entry.textOf("mzxid")));
+                entry.textOf("mzxid").isEmpty() ? -1 : Long.decode(entry.textOf("mzxid")),
+                entry.textOf("afterAversion").isEmpty()
+                        ? Integer.MAX_VALUE
+                        : Integer.parseInt(entry.textOf("afterAversion")));
     }
 
     /** Returns whether the znode is as it was before the change. */
@@ -84,6 +89,13 @@ record Undo(
         }
         List<ACL> written = AclText.parse(afterAcl);
         return !now.acl().equals(written) && !now.acl().equals(HiddenAcl.hide(written));
+    }
+
+    /** Returns whether undoing a change of an ACL gives an identity a permission that it lacks now. */
+    boolean opens(FetchedZnode now) {
+        return kind == PlanStep.Kind.SET_ACL
+                && !before.acl().stream()
+                        .allMatch(entry -> Permissions.grants(now.acl(), entry.getPerms(), List.of(entry.getId())));
     }
 
     /** Returns whether the znode proves that the change was never made. */

@@ -23,6 +23,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ class InterruptedApplyTest {
     private static final long SEED = Long.getLong("paddock.seed", 1);
     private static final String OPEN = " world:anyone:cdrwa";
     private static final String OTHER_ACL = "$acl: 'world:anyone:cdrwa,ip:192.0.2.1:r'";
+    private static final String READ_ONLY = "world:anyone:ra";
 
     /** Room for three steps. */
     private static final String SMALL = "450";
@@ -209,6 +211,65 @@ class InterruptedApplyTest {
         run(0, "-c", "rollback " + backup + " --yes --no-backup " + option);
 
         run(0, "diff", "/app", "/expected");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--force"})
+    void aRollbackDoesNotOpenWhatAnotherClientClosedJustBeforeTheApply(String option, ServerUnderTest.Server server)
+            throws Exception {
+        Path backup = directory.resolve("backup.json");
+        String apply = closingApply(server, backup);
+        relay.beforeEachWrite(() -> !Files.exists(backup)
+                || requests.incrementAndGet() != 1
+                || new ShellUnderTest(Map.of())
+                        .run("-s", server.address() + chroot, "setAcl", "/app/b", READ_ONLY)
+                        .equals(ExitStatus.DONE));
+        run(1, "-c", apply);
+
+        run(0, "-c", "rollback " + backup + " --yes --no-backup " + option);
+
+        run(0, "-c", "set /app/a x; set /app/c x");
+        run(4, "-c", "set /app/b x");
+    }
+
+    @Test
+    void aRollbackOpensAnAclWithoutAReplyOnlyByForce(ServerUnderTest.Server server) throws Exception {
+        Path backup = directory.resolve("backup.json");
+        Path image = directory.resolve("image.json");
+        String apply = closingApply(server, backup);
+        relay.beforeEachWrite(() -> {
+            if (Files.exists(backup) && requests.incrementAndGet() == 1) {
+                unchecked(() -> Files.copy(backup, image));
+            }
+            return true;
+        });
+        run(0, "-c", apply);
+
+        String kept = run(0, "-c", "rollback " + image + " --yes --no-backup");
+
+        assertThat(kept).contains("may have set the same ACL on /app/b");
+        run(4, "-c", "set /app/b x");
+        run(0, "-c", "rollback " + image + " --yes --no-backup --force; set /app/b x");
+    }
+
+    @Test
+    void aRollbackDoesNotOpenWhatAnotherClientClosedAgainAfterTheApply(ServerUnderTest.Server server) throws Exception {
+        Path backup = directory.resolve("backup.json");
+        run(0, "-c", closingApply(server, backup) + "; setAcl /app/b " + READ_ONLY);
+        String rollback = "rollback " + backup + " --yes --no-backup";
+
+        assertThat(run(1, "-c", rollback)).contains("may have set the same ACL on /app/b");
+
+        run(0, "-c", rollback + " --keep-changed; set /app/a x; set /app/c x");
+        run(4, "-c", "set /app/b x");
+    }
+
+    /** Creates three open znodes, and returns the command that makes them read-only. */
+    private String closingApply(ServerUnderTest.Server server, Path backup) throws Exception {
+        emptyTree(server).close();
+        String values = "a: {%1$s}\nb: {%1$s}\nc: {%1$s}\n";
+        run(0, "apply", file(values.formatted("")), "--root", "/app", "--yes", "--no-backup");
+        return "apply " + file(values.formatted("$acl: '" + READ_ONLY + "'")) + " --root /app --yes --backup " + backup;
     }
 
     @ParameterizedTest

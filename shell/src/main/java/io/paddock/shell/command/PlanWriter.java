@@ -177,7 +177,12 @@ public final class PlanWriter {
             EnsembleIdentity identity = apply.tree().identity(plan.root());
             Path backup = keepBackup(new RollbackFile.Target(servers, identity), scope, plan, apply);
             isBackupWanted = false;
-            ApplyProgress.run(call, apply, all, backup);
+            try {
+                ApplyProgress.run(call, apply, all, backup);
+            } catch (ShellFailure failed) {
+                noteRejectedAcls(backup, apply.rejectedAcls());
+                throw failed;
+            }
             if (identity.clusterId().isEmpty()) {
                 rebind(backup, identity, apply.tree(), plan.root());
             }
@@ -190,6 +195,17 @@ public final class PlanWriter {
     /** Sends the requests without a question or a backup, and shows the progress. */
     public void run(Apply apply) throws KeeperException, InterruptedException {
         ApplyProgress.run(call, apply, apply.stepCount());
+    }
+
+    /** The user must see the failure of the apply, so a failure here does not replace it. */
+    private void noteRejectedAcls(Path backup, List<String> paths) throws InterruptedException {
+        try {
+            if (!paths.isEmpty()) {
+                RollbackFile.addRejectedAcls(backup, paths);
+            }
+        } catch (IOException e) {
+            call.output().remark("Warning: " + backup + " does not list the rejected ACLs: " + e.getMessage());
+        }
     }
 
     /** The apply is complete, so a failure here must not look like one of the apply. */
