@@ -8,6 +8,8 @@ import io.paddock.shell.session.SubtreeReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
@@ -39,6 +41,32 @@ public final class PartialWalk {
     public NavigableMap<String, FetchedZnode> read(String root, SubtreeReader reader)
             throws KeeperException, InterruptedException {
         return Subtree.read(call, reader.skipping(path -> !path.equals(root) && skipped.add(path)), root);
+    }
+
+    /** Hands over the readable znodes in parts that fit into the heap. Fails if the root is missing or closed. */
+    public void readInParts(String root, Detail detail, Consumer<SubtreeParts.Part> action)
+            throws KeeperException, InterruptedException {
+        readInParts(root, detail, Integer.MAX_VALUE, action);
+    }
+
+    /** Does the same with the root alone for 0, with the root and its children for 1, and so on. */
+    public void readInParts(String root, Detail detail, int depthMax, Consumer<SubtreeParts.Part> action)
+            throws KeeperException, InterruptedException {
+        AtomicLong done = new AtomicLong();
+        SubtreeReader reader = new SubtreeReader(
+                call.zooKeeper(),
+                detail,
+                any -> true,
+                count -> call.output().progress("Read " + (done.get() + count) + " znodes"));
+        try {
+            new SubtreeParts(call.zooKeeper(), reader, root, depthMax).forEach(part -> {
+                done.addAndGet(part.znodes().size());
+                skipped.addAll(part.closed());
+                action.accept(part);
+            });
+        } finally {
+            call.output().endProgress();
+        }
     }
 
     /** Returns the roots of the skipped subtrees. */

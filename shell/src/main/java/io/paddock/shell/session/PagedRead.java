@@ -84,6 +84,10 @@ final class PagedRead {
     private boolean collect(Reading reading, Collector found) throws KeeperException, InterruptedException {
         while (reading.hasNext()) {
             reading.next(found.unwanted).forEach(found::add);
+            if (found.heapBytes > wanted.heapBytesMax()) {
+                reading.end();
+                throw new Wanted.TooLarge();
+            }
             wanted.progress().accept(found.znodes.size());
         }
         return !reading.isLost;
@@ -223,6 +227,8 @@ final class PagedRead {
         /** The member of {@link #dropped} above the last znode, or empty. The server need not send the rest of that subtree. */
         private String unwanted = "";
 
+        private long heapBytes;
+
         Collector(String root) {
             this.root = root;
         }
@@ -240,6 +246,7 @@ final class PagedRead {
                 dropped.add(path);
             } else if (isComplete(record)) {
                 znodes.add(znode(path, record));
+                heapBytes += Wanted.heapBytes(path.length()) + znodes.getLast().content().size();
             } else {
                 dropped.add(path);
                 closed.add(path);

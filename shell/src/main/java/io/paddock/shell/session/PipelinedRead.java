@@ -41,6 +41,7 @@ final class PipelinedRead {
     private final Watcher watcherOrNull;
     private final Deque<Visit> waiting = new ArrayDeque<>();
     private final List<FetchedZnode> found = new ArrayList<>();
+    private long heapBytes;
     private boolean isListing;
 
     /** Whether the first round lists a znode. */
@@ -111,6 +112,7 @@ final class PipelinedRead {
         }
         if (visit.code == Code.OK) {
             found.add(new FetchedZnode(visit.path, visit.content, visit.acl, visit.stat));
+            reserve(visit.content.size());
             addChildren(visit);
         } else if (visit.code != Code.NONODE
                 && !(visit.code == Code.NOAUTH && wanted.skipsClosed().test(visit.path))) {
@@ -125,8 +127,16 @@ final class PipelinedRead {
         for (String name : parent.names) {
             String child = ZnodePaths.child(parent.path, name);
             if (wanted.paths().test(child)) {
+                reserve(Wanted.heapBytes(child.length()));
                 waiting.add(new Visit(child, parent.depth + 1));
             }
+        }
+    }
+
+    private void reserve(long bytes) {
+        heapBytes += bytes;
+        if (heapBytes > wanted.heapBytesMax()) {
+            throw new Wanted.TooLarge();
         }
     }
 

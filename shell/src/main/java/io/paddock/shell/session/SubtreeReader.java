@@ -33,7 +33,7 @@ public final class SubtreeReader implements Tree.Reader {
     public SubtreeReader(ZooKeeper zooKeeper, Detail detail, Predicate<String> isWanted, IntConsumer progress) {
         this(
                 zooKeeper,
-                new Wanted(detail, SubtreeRequest.ANY_DEPTH, isWanted, path -> false, progress),
+                new Wanted(detail, SubtreeRequest.ANY_DEPTH, isWanted, path -> false, progress, Long.MAX_VALUE),
                 true,
                 Optional.empty());
     }
@@ -65,13 +65,13 @@ public final class SubtreeReader implements Tree.Reader {
 
     /** Returns a reader that leaves out a subtree which it may not read, if {@code isSkipped} accepts its root. */
     public SubtreeReader skipping(Predicate<String> isSkipped) {
-        return with(new Wanted(wanted.detail(), wanted.depthMax(), wanted.paths(), isSkipped, wanted.progress()));
+        return with(new Wanted(wanted.detail(), wanted.depthMax(), wanted.paths(), isSkipped, wanted.progress(), wanted.heapBytesMax()));
     }
 
     /** Returns a reader of the root alone for 0, of the root and its children for 1, and so on. */
     public SubtreeReader toDepth(int depthMax) {
         int depth = Math.clamp(depthMax, 0, SubtreeRequest.ANY_DEPTH);
-        return with(new Wanted(wanted.detail(), depth, wanted.paths(), wanted.skipsClosed(), wanted.progress()));
+        return with(new Wanted(wanted.detail(), depth, wanted.paths(), wanted.skipsClosed(), wanted.progress(), wanted.heapBytesMax()));
     }
 
     private SubtreeReader with(Wanted other) {
@@ -105,6 +105,18 @@ public final class SubtreeReader implements Tree.Reader {
         Optional<NavigableMap<String, FetchedZnode>> found =
                 roots.size() == 1 ? readPages(roots.iterator().next()) : Optional.empty();
         return found.isPresent() ? found.get() : new PipelinedRead(zooKeeper, wanted, watcher).subtrees(roots);
+    }
+
+    /** Like {@link #readSubtrees}, but gives up and returns nothing as soon as the znodes take more memory than this. */
+    public Optional<NavigableMap<String, FetchedZnode>> readIfWithin(long heapBytesMax, Collection<String> roots)
+            throws KeeperException, InterruptedException {
+        Wanted limited = new Wanted(
+                wanted.detail(), wanted.depthMax(), wanted.paths(), wanted.skipsClosed(), wanted.progress(), heapBytesMax);
+        try {
+            return Optional.of(with(limited).readSubtrees(roots));
+        } catch (Wanted.TooLarge _) {
+            return Optional.empty();
+        }
     }
 
     private Optional<NavigableMap<String, FetchedZnode>> readPages(String root)

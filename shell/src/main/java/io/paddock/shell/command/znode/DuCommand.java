@@ -33,21 +33,19 @@ public final class DuCommand implements ShellCommand {
     public void run(Invocation call) throws KeeperException, InterruptedException {
         String root = call.pathOrHere(0);
         Map<String, Usage> usages = new LinkedHashMap<>();
-        Usage sum = new Usage(root, 0, 0);
+        boolean listsChildren = !call.has("-s");
         PartialWalk walk = new PartialWalk(call);
-        for (FetchedZnode znode : walk.read(root, Detail.STAT, any -> true).values()) {
+        walk.readInParts(root, Detail.STAT, part -> part.znodes().forEach((path, znode) -> {
             long bytes = znode.stat().getDataLength();
-            sum = sum.plus(bytes);
-            if (!znode.path().equals(root)) {
-                String relative = ZnodePaths.relative(root, znode.path());
+            add(usages, root, bytes);
+            if (listsChildren && !path.equals(root)) {
+                String relative = ZnodePaths.relative(root, path);
                 int slash = relative.indexOf('/');
-                String child = ZnodePaths.child(root, slash < 0 ? relative : relative.substring(0, slash));
-                usages.put(
-                        child,
-                        usages.getOrDefault(child, new Usage(child, 0, 0)).plus(bytes));
+                add(usages, ZnodePaths.child(root, slash < 0 ? relative : relative.substring(0, slash)), bytes);
             }
-        }
-        List<Usage> children = call.has("-s") ? List.of() : List.copyOf(usages.values());
+        }));
+        Usage sum = usages.remove(root);
+        List<Usage> children = List.copyOf(usages.values());
         if (call.has("-S")) {
             children = children.stream()
                     .sorted(Comparator.comparingLong(Usage::bytes).reversed())
@@ -55,6 +53,10 @@ public final class DuCommand implements ShellCommand {
         }
         print(call, children, sum);
         walk.finish();
+    }
+
+    private static void add(Map<String, Usage> usages, String path, long bytes) {
+        usages.put(path, usages.getOrDefault(path, new Usage(path, 0, 0)).plus(bytes));
     }
 
     private static void print(Invocation call, List<Usage> children, Usage sum) {

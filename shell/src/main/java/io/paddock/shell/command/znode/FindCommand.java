@@ -9,7 +9,9 @@ import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.session.Detail;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.apache.zookeeper.KeeperException;
@@ -37,18 +39,18 @@ public final class FindCommand implements ShellCommand {
         long bytesMin = call.number("-b", 0);
         long childrenMin = call.number("-c", 0);
         PartialWalk walk = new PartialWalk(call);
-        List<String> paths = walk.read(call.pathOrHere(0), Detail.STAT, any -> true).values().stream()
+        List<String> paths = new ArrayList<>();
+        Consumer<List<String>> print = call.output().isJson() ? paths::addAll : call.output()::lines;
+        walk.readInParts(call.pathOrHere(0), Detail.STAT, part -> print.accept(part.znodes().values().stream()
                 .filter(znode -> glob.matcher(ZnodePaths.name(znode.path())).matches())
                 .filter(znode -> znode.stat().getDataLength() >= bytesMin)
                 .filter(znode -> znode.stat().getNumChildren() >= childrenMin)
                 .filter(znode -> !call.has("-e") || znode.isEphemeral())
                 .filter(znode -> !call.has("--empty") || isEmpty(znode))
                 .map(FetchedZnode::path)
-                .toList();
+                .toList()));
         if (call.output().isJson()) {
             call.output().json(Json.object("paths", Json.strings(paths)));
-        } else {
-            call.output().lines(paths);
         }
         walk.finish();
     }

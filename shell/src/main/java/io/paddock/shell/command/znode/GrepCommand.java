@@ -12,6 +12,7 @@ import io.paddock.shell.session.Detail;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.apache.zookeeper.KeeperException;
@@ -35,14 +36,17 @@ public final class GrepCommand implements ShellCommand {
     @Override
     public void run(Invocation call) throws KeeperException, InterruptedException {
         Pattern pattern = pattern(call);
-        boolean isFound = false;
+        AtomicBoolean isFound = new AtomicBoolean();
         PartialWalk walk = new PartialWalk(call);
-        for (FetchedZnode znode :
-                walk.read(call.pathOrHere(1), Detail.DATA, any -> true).values()) {
-            isFound |= search(call, pattern, znode);
-        }
+        walk.readInParts(call.pathOrHere(1), Detail.DATA, part -> {
+            for (FetchedZnode znode : part.znodes().values()) {
+                if (search(call, pattern, znode)) {
+                    isFound.set(true);
+                }
+            }
+        });
         walk.finish();
-        if (!isFound) {
+        if (!isFound.get()) {
             throw ShellFailure.silent(ExitStatus.REFUSED);
         }
     }

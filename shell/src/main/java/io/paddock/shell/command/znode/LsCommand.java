@@ -23,12 +23,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /** Lists children. {@code ls2} is the deprecated name of {@code ls -s}. */
 public final class LsCommand implements ShellCommand {
+    private static final int LINES_AT_ONCE = 1_000;
+
     private final String name;
 
     public LsCommand(String name) {
@@ -85,7 +89,7 @@ public final class LsCommand implements ShellCommand {
                             past.root().stat()));
             return;
         }
-        printPaths(call, path, list(call, path, past.listed(), false));
+        printSubtree(call, path, past.listed());
     }
 
     private void print(Invocation call, String path, Listing listing) {
@@ -128,39 +132,66 @@ public final class LsCommand implements ShellCommand {
             throws KeeperException, InterruptedException {
         call.zooKeeper().getData(root, isWatching, new Stat());
         PartialWalk walk = new PartialWalk(call);
-        SubtreeReader reader = Subtree.reader(call, call.zooKeeper(), Detail.STAT, any -> true);
-        List<String> paths = new ArrayList<>(
-                walk.read(root, isWatching ? reader.watching() : reader).keySet());
-        // The listing of its parent shows the name of a closed znode.
-        paths.addAll(walk.skipped());
-        List<String> listed = list(call, root, paths, isWatching);
-        printPaths(call, root, listed);
+        if (isWatching) {
+            // The client keeps each watched path anyway, so parts would save no memory.
+            SubtreeReader reader = Subtree.reader(call, call.zooKeeper(), Detail.STAT, any -> true);
+            List<String> paths = new ArrayList<>(walk.read(root, reader.watching()).keySet());
+            paths.addAll(walk.skipped());
+            paths.forEach(path -> call.session().watching(path, ShellWatchKind.CHILDREN));
+            printSubtree(call, root, paths);
+        } else {
+            printInParts(call, walk, root);
+        }
         walk.finish();
     }
 
-    private static void printPaths(Invocation call, String root, List<String> listed) {
+    private static void printInParts(Invocation call, PartialWalk walk, String root)
+            throws KeeperException, InterruptedException {
+        List<String> listed = new ArrayList<>();
+        Consumer<List<String>> print = call.output().isJson() ? listed::addAll : call.output()::lines;
+        print.accept(List.of(root));
+        walk.readInParts(root, Detail.STAT, part -> {
+            List<String> paths = new ArrayList<>(part.znodes().keySet());
+            // The listing of its parent shows the name of a closed znode.
+            paths.addAll(part.closed());
+            print.accept(belowTheTop(paths));
+            part.laterChildren().stream()
+                    .map(name -> ZnodePaths.child(part.znodes().firstKey(), name))
+                    .gather(Gatherers.windowFixed(LINES_AT_ONCE))
+                    .forEach(print);
+        });
         if (call.output().isJson()) {
-            call.output().json(Json.object("path", Json.string(root)).and("paths", Json.strings(listed)));
+            printJson(call, root, listed);
         }
     }
 
-    /** Returns the root and the other paths in zkCli's order, and prints them unless the output is JSON. */
-    private static List<String> list(Invocation call, String root, Collection<String> paths, boolean isWatching) {
+    private static void printSubtree(Invocation call, String root, Collection<String> paths) {
+        List<String> all = new ArrayList<>(paths);
+        all.add(root);
+        List<String> listed = new ArrayList<>(List.of(root));
+        listed.addAll(belowTheTop(all));
+        if (call.output().isJson()) {
+            printJson(call, root, listed);
+        } else {
+            call.output().lines(listed);
+        }
+    }
+
+    private static void printJson(Invocation call, String root, List<String> listed) {
+        call.output().json(Json.object("path", Json.string(root)).and("paths", Json.strings(listed)));
+    }
+
+    /** Takes the paths in the subtrees of some siblings, and returns all but those siblings in zkCli's order. */
+    private static List<String> belowTheTop(Collection<String> paths) {
+        List<String> sorted = paths.stream().sorted(ZnodePaths.ORDER).toList();
+        int top = sorted.isEmpty() ? 0 : ZnodePaths.depth(sorted.getFirst());
         Map<String, List<String>> byParent = new LinkedHashMap<>();
-        for (String path : paths.stream().sorted(ZnodePaths.ORDER).toList()) {
-            if (!path.equals(root)) {
+        for (String path : sorted) {
+            if (ZnodePaths.depth(path) > top) {
                 byParent.computeIfAbsent(ZnodePaths.parent(path), _ -> new ArrayList<>())
                         .add(path);
             }
         }
-        List<String> listed = new ArrayList<>(List.of(root));
-        byParent.values().forEach(listed::addAll);
-        if (!call.output().isJson()) {
-            call.output().lines(listed);
-        }
-        if (isWatching) {
-            listed.forEach(path -> call.session().watching(path, ShellWatchKind.CHILDREN));
-        }
-        return listed;
+        return byParent.values().stream().flatMap(List::stream).toList();
     }
 }

@@ -7,6 +7,7 @@ import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PartialWalk;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Subtree;
+import io.paddock.shell.command.SubtreeParts;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.session.Detail;
@@ -35,38 +36,15 @@ public final class TreeCommand implements ShellCommand {
         String root = call.pathOrHere(0);
         int depthMax = call.intValue("-L", Integer.MAX_VALUE);
         PartialWalk walk = new PartialWalk(call);
-        NavigableMap<String, FetchedZnode> znodes = walk.read(
-                root,
-                Subtree.reader(call, call.zooKeeper(), Detail.STAT, any -> true).toDepth(depthMax));
         if (call.output().isJson()) {
-            call.output()
-                    .json(Json.array(
-                            znodes.values().stream().map(TreeCommand::json).toList()));
+            List<Json> all = new ArrayList<>();
+            walk.readInParts(
+                    root, Detail.STAT, depthMax, part -> part.znodes().values().forEach(znode -> all.add(json(znode))));
+            call.output().json(Json.array(all));
         } else {
-            call.output().line(root + remark(call, znodes.get(root)));
-            draw(call, root, znodes);
+            walk.readInParts(root, Detail.STAT, depthMax, new Drawing(call, root)::add);
         }
         walk.finish();
-    }
-
-    /** A znode comes before those under it. */
-    private static void draw(Invocation call, String root, NavigableMap<String, FetchedZnode> znodes) {
-        Map<String, String> lastChildren = new HashMap<>();
-        znodes.keySet().forEach(path -> lastChildren.put(ZnodePaths.parent(path), path));
-        // The prefix of the lines below the latest znode of each level.
-        List<String> margins = new ArrayList<>(List.of(""));
-        List<String> lines = new ArrayList<>();
-        int rootDepth = ZnodePaths.depth(root);
-        for (FetchedZnode znode : znodes.tailMap(root, false).values()) {
-            String path = znode.path();
-            int level = ZnodePaths.depth(path) - rootDepth;
-            boolean isLast = path.equals(lastChildren.get(ZnodePaths.parent(path)));
-            String margin = margins.get(level - 1);
-            lines.add(margin + (isLast ? "└── " : "├── ") + ZnodePaths.name(path) + remark(call, znode));
-            margins.subList(level, margins.size()).clear();
-            margins.add(margin + (isLast ? "    " : "│   "));
-        }
-        call.output().lines(lines);
     }
 
     private static String remark(Invocation call, FetchedZnode znode) {
@@ -80,5 +58,49 @@ public final class TreeCommand implements ShellCommand {
         return Json.object("path", Json.string(znode.path()))
                 .and("bytes", Json.number(znode.stat().getDataLength()))
                 .and("ephemeral", Json.bool(znode.isEphemeral()));
+    }
+
+    /** Prints the lines of one subtree. A znode comes before those under it. */
+    private static final class Drawing {
+        private final Invocation call;
+        private final int rootDepth;
+
+        /** The prefix of the lines below the latest znode of each level. */
+        private final List<String> margins = new ArrayList<>(List.of(""));
+
+        /** The last child of each znode whose children arrive in several parts. */
+        private final Map<String, String> lastOfAllParts = new HashMap<>();
+
+        Drawing(Invocation call, String root) {
+            this.call = call;
+            this.rootDepth = ZnodePaths.depth(root);
+        }
+
+        void add(SubtreeParts.Part part) {
+            if (!part.laterChildren().isEmpty()) {
+                String parent = part.znodes().firstKey();
+                lastOfAllParts.put(parent, ZnodePaths.child(parent, part.laterChildren().getLast()));
+            }
+            Map<String, String> lastChildren = new HashMap<>();
+            part.znodes().keySet().forEach(path -> lastChildren.put(ZnodePaths.parent(path), path));
+            lastChildren.putAll(lastOfAllParts);
+            List<String> lines = new ArrayList<>();
+            for (FetchedZnode znode : part.znodes().values()) {
+                String path = znode.path();
+                lines.add(label(path, path.equals(lastChildren.get(ZnodePaths.parent(path)))) + remark(call, znode));
+            }
+            call.output().lines(lines);
+        }
+
+        private String label(String path, boolean isLast) {
+            int level = ZnodePaths.depth(path) - rootDepth;
+            if (level == 0) {
+                return path;
+            }
+            String margin = margins.get(level - 1);
+            margins.subList(level, margins.size()).clear();
+            margins.add(margin + (isLast ? "    " : "│   "));
+            return margin + (isLast ? "└── " : "├── ") + ZnodePaths.name(path);
+        }
     }
 }

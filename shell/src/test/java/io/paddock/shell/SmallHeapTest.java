@@ -1,0 +1,97 @@
+package io.paddock.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.provision.tree.AclText;
+import io.paddock.shell.outcome.ExitStatus;
+import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands that report on a subtree print the same, whether it fits into the shell's heap or not. */
+@OnAServer
+@Tag("long")
+class SmallHeapTest {
+    /** Long paths fill a heap with few znodes. */
+    private static final String LONG = "/app/b/" + "x".repeat(3_000);
+
+    private static final String COMMANDS =
+            "ls -R /app; tree -s /app; tree -L 3 /app; find /app -n 7; grep -l 77 /app; du /app; ls -R /missing";
+
+    @Test
+    void aSubtreeThatIsLargerThanTheHeapIsListedCompletely(ServerUnderTest.Server server, @TempDir Path directory)
+            throws Exception {
+        String servers = server.addressOfEmptyTree();
+        ZooKeeper client = server.client(servers);
+        try {
+            plant(client);
+            List<String> whole = run(servers, "-Xmx256m", directory);
+
+            List<String> inParts = run(servers, "-Xmx24m", directory);
+
+            assertThat(inParts.stream().filter(line -> line.contains("OutOfMemory"))).isEmpty();
+            assertThat(whole).contains("/app/b/closed", "/app/b/~/50/50", "└── c (1)");
+            assertThat(inParts).isEqualTo(whole);
+        } finally {
+            client.close();
+            assertThat(new ShellUnderTest(Map.of())
+                            .run("-s", servers, "-c", "setAcl /app/b/closed world:anyone:cdrwa; rm -r /app"))
+                    .isEqualTo(ExitStatus.DONE);
+        }
+    }
+
+    /** Creates a wide znode and many small subtrees, between siblings that sort differently as texts. */
+    private static void plant(ZooKeeper client) throws Exception {
+        List<String> paths = new ArrayList<>(List.of("/app", "/app/a", "/app/b", "/app/b-2", "/app/b-2/a", "/app/c"));
+        paths.addAll(List.of(LONG, LONG + "/wide", "/app/b/closed", "/app/b/~", "/app/b/~/50", "/app/b/~/50/50"));
+        IntStream.range(0, 1_500).forEach(child -> paths.add(LONG + "/wide/" + child));
+        for (int group = 0; group < 70; group++) {
+            String parent = LONG + "/" + group;
+            paths.add(parent);
+            IntStream.range(0, 100).forEach(child -> paths.add(parent + "/" + child));
+        }
+        for (List<Op> ops : paths.stream()
+                .map(SmallHeapTest::creation)
+                .gather(Gatherers.windowFixed(100))
+                .toList()) {
+            client.multi(ops);
+        }
+        client.setACL("/app/b/closed", AclText.parse("world:anyone:a"), -1);
+    }
+
+    private static Op creation(String path) {
+        byte[] name = path.substring(path.lastIndexOf('/') + 1).getBytes(StandardCharsets.UTF_8);
+        return Op.create(path, name, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+    }
+
+    /** Returns the lines of the output and then those of the errors, with the long name cut short. */
+    private static List<String> run(String servers, String heap, Path directory) throws Exception {
+        List<String> command = new ArrayList<>(
+                JavaCommand.ofShell("-s", servers, "--connect-timeout", "60000", "--keep-going", "-c", COMMANDS));
+        command.add(1, heap);
+        Path errors = directory.resolve("errors");
+        Process shell = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+        try (BufferedReader output = shell.inputReader(StandardCharsets.UTF_8)) {
+            List<String> lines = new ArrayList<>();
+            output.lines().forEach(line -> lines.add(line.replace(LONG, "LONG")));
+            lines.add("status " + shell.waitFor());
+            lines.addAll(Files.readAllLines(errors));
+            return lines;
+        } finally {
+            shell.destroyForcibly();
+        }
+    }
+}
