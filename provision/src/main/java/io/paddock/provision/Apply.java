@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
@@ -93,12 +94,12 @@ public final class Apply {
         this.deletions = deletions;
     }
 
-    /** Prepares a plan and its marker. */
-    public static Apply prepare(Permissions permissions, Scope scope, Plan plan, Marker marker, int bytesMax)
+    /** Prepares a plan and its marker, which is only asked for if it is written. */
+    public static Apply prepare(Permissions permissions, Scope scope, Plan plan, Supplier<Marker> marker, int bytesMax)
             throws KeeperException, InterruptedException {
         List<PlanStep> steps = new ArrayList<>(plan.changes());
         if (!plan.isEmpty() || plan.isMarkerStale() || MarkerSteps.mayAddOrigin(permissions, scope, plan)) {
-            steps.addAll(MarkerSteps.of(permissions, scope, plan, marker));
+            steps.addAll(MarkerSteps.of(permissions, scope, plan, marker.get()));
         }
         Apply apply = prepare(permissions, steps, plan.actual(), bytesMax);
         FetchedZnode there = plan.actual().get(scope.marker());

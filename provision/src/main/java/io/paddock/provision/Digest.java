@@ -6,6 +6,7 @@ import io.paddock.provision.tree.ZnodePaths;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,11 @@ final class Digest {
 
     /** Returns the digest of data. Null has a word of its own. */
     static String of(Content content) {
-        return content.isNull() ? "null" : HexFormat.of().formatHex(sha256().digest(content.bytesOrNull()));
+        return of(content, sha256());
+    }
+
+    private static String of(Content content, MessageDigest digest) {
+        return content.isNull() ? "null" : HexFormat.of().formatHex(digest.digest(content.bytesOrNull()));
     }
 
     /**
@@ -31,14 +36,17 @@ final class Digest {
      */
     static String of(DesiredTree tree, Plan plan) {
         MessageDigest digest = sha256();
+        MessageDigest ofData = sha256();
+        // The text of an ACL takes longer than the digest of a short value.
+        Map<List<ACL>, String> aclTexts = new HashMap<>();
         Map<String, List<ACL>> acls = plan.aclsAfter();
         Set<String> secrets = Set.copyOf(plan.secrets());
         for (Map.Entry<String, Desired> entry : tree.znodes().entrySet()) {
             Desired desired = entry.getValue();
             List<ACL> acl = acls.getOrDefault(ZnodePaths.under(plan.root(), entry.getKey()), List.of());
             boolean isPublic = !secrets.contains(entry.getKey()) && Permissions.allowsAnyone(acl, ZooDefs.Perms.READ);
-            String line = entry.getKey() + "\n" + desired.isContentGiven() + (isPublic ? of(desired.content()) : "")
-                    + desired.isAclGiven() + HiddenAcl.hide(desired.acl())
+            String line = entry.getKey() + "\n" + desired.isContentGiven() + (isPublic ? of(desired.content(), ofData) : "")
+                    + desired.isAclGiven() + aclTexts.computeIfAbsent(desired.acl(), given -> HiddenAcl.hide(given).toString())
                     + (desired.kind().isPersistent() ? "" : desired.kind().text()) + "\n";
             digest.update(line.getBytes(StandardCharsets.UTF_8));
         }

@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -61,11 +62,17 @@ public final class PlanWriter {
     /** Checks that a plan can be executed, and prints its warnings. Changes nothing. */
     public Apply prepare(ZooKeeper zooKeeper, Scope scope, Plan plan, String revision)
             throws KeeperException, InterruptedException {
+        return prepare(zooKeeper, scope, plan, () -> revision);
+    }
+
+    /** Does the same with a revision that takes long to compute, and that a plan without changes does not need. */
+    public Apply prepare(ZooKeeper zooKeeper, Scope scope, Plan plan, Supplier<String> revision)
+            throws KeeperException, InterruptedException {
         Apply apply = Apply.prepare(
                 new Permissions(new ClientTree(zooKeeper), scope.identities()),
                 scope,
                 plan,
-                ProvisionOptions.marker(call, scope, plan, revision),
+                () -> ProvisionOptions.marker(call, scope, plan, revision.get()),
                 call.intValue("--batch-bytes", Batches.BYTES_MAX));
         return checked(plan, apply);
     }
@@ -77,7 +84,7 @@ public final class PlanWriter {
                 Permissions.assumed(new ClientTree(zooKeeper), scope.identities()),
                 scope,
                 plan,
-                ProvisionOptions.marker(call, scope, plan, ""),
+                () -> ProvisionOptions.marker(call, scope, plan, ""),
                 Batches.BYTES_MAX);
         warn(plan, apply);
         return apply;

@@ -46,7 +46,7 @@ public final class ApplyCommand implements ShellCommand {
                 call.zooKeeper(),
                 scope,
                 plan,
-                planned.keptRevision()
+                () -> planned.keptRevision()
                         .or(() -> call.value("--revision"))
                         .orElseGet(() -> planned.desired().revision(plan)));
         ProvisionOptions.announce(call, plan);
