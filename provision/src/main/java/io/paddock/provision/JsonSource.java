@@ -4,6 +4,8 @@ import io.paddock.json.JsonErrors;
 import io.paddock.provision.file.FalseBlanks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -31,6 +33,11 @@ final class JsonSource {
      * @param file the name of the file, for messages
      */
     static SourceNode parse(String file, String text) {
+        return parse(file, text, Map.of());
+    }
+
+    /** Does the same, but hands the elements of some lists at the top to their readers, and leaves those lists empty. */
+    static SourceNode parse(String file, String text, Map<String, Consumer<SourceNode>> readers) {
         StreamReadConstraints constraints = StreamReadConstraints.builder()
                 .maxStringLength(TEXT_LENGTH_MAX)
                 .maxNumberLength(TEXT_LENGTH_MAX)
@@ -40,7 +47,7 @@ final class JsonSource {
         JsonFactory factory =
                 JsonFactory.builder().streamReadConstraints(constraints).build();
         try (JsonParser parser = factory.createParser(ObjectReadContext.empty(), text)) {
-            return new JsonSource(file, parser).document();
+            return new JsonSource(file, parser).document(readers);
         } catch (JacksonException e) {
             throw SourceNode.failure(where(file, e.getLocation()), "not JSON: " + reason(text, e));
         }
@@ -53,10 +60,10 @@ final class JsonSource {
         return isFalseBlank ? "found " + FalseBlanks.advice(text.charAt(at)) : JsonErrors.reason(e);
     }
 
-    private SourceNode document() {
+    private SourceNode document(Map<String, Consumer<SourceNode>> readers) {
         try {
             parser.nextToken();
-            SourceNode root = convert();
+            SourceNode root = parser.isExpectedStartObjectToken() ? object(where(), readers) : convert();
             if (parser.nextToken() != null) {
                 throw SourceNode.failure(where(), "not JSON: unexpected text after the end");
             }
@@ -73,7 +80,7 @@ final class JsonSource {
             throw SourceNode.failure(where, "not JSON: it is empty");
         }
         return switch (token) {
-            case START_OBJECT -> object(where);
+            case START_OBJECT -> object(where, Map.of());
             case START_ARRAY -> array(where);
             case VALUE_NULL -> SourceNode.nothing(where);
             case VALUE_STRING -> SourceNode.text(parser.getString(), where);
@@ -83,22 +90,31 @@ final class JsonSource {
         };
     }
 
-    private SourceNode object(String where) {
+    private SourceNode object(String where, Map<String, Consumer<SourceNode>> readers) {
         SourceNode parent = SourceNode.parent(where);
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
-            parser.nextToken();
-            parent.add(name, convert());
+            boolean isHandedOver = parser.nextToken() == JsonToken.START_ARRAY && readers.containsKey(name);
+            parent.add(name, isHandedOver ? handOver(where(), readers.get(name)) : convert());
         }
         return parent;
     }
 
     private SourceNode array(String where) {
         List<SourceNode> members = new ArrayList<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-            members.add(convert());
-        }
+        forEachElement(members::add);
         return SourceNode.list(members, where);
+    }
+
+    private SourceNode handOver(String where, Consumer<SourceNode> reader) {
+        forEachElement(reader);
+        return SourceNode.list(List.of(), where);
+    }
+
+    private void forEachElement(Consumer<SourceNode> action) {
+        while (parser.nextToken() != JsonToken.END_ARRAY) {
+            action.accept(convert());
+        }
     }
 
     private String where() {

@@ -51,11 +51,12 @@ public final class Rollback {
 
     /** Reads a rollback file. */
     public Rollback(Path file, Set<RollbackFile.Option> options) {
-        this.backup = RollbackFile.read(file);
+        List<Undo> changes = new ArrayList<>();
+        this.backup = RollbackFile.read(file, entry -> changes.add(RollbackFile.parse(entry)));
         this.journal = Journal.read(backup);
         this.root = RollbackFile.field(backup, "root").text();
-        this.entries = RollbackFile.field(backup, "changes").list().stream()
-                .map(RollbackFile::parse)
+        var _ = RollbackFile.field(backup, "changes");
+        this.entries = changes.stream()
                 .sorted(Comparator.comparing(Undo::path, ZnodePaths.ORDER))
                 .toList();
         this.rejectedAcls = Set.copyOf(backup.textsOf(RollbackFile.REJECTED_ACLS));
@@ -148,10 +149,10 @@ public final class Rollback {
             votes += 2;
         }
         for (Undo undo : entries) {
-            FetchedZnode now = actual.get(undo.path());
             if (!isUnanswered(undo.step()) || undo.kind() == PlanStep.Kind.SET_ACL) {
                 continue;
             }
+            FetchedZnode now = actual.get(undo.path());
             if (undo.isUntouched(now)) {
                 return journal.written();
             }

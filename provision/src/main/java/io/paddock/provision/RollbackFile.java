@@ -18,9 +18,13 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The znodes that an apply replaces, in a file that only its owner can read.
@@ -29,6 +33,8 @@ import java.util.Map;
  */
 public final class RollbackFile {
     static final String REJECTED_ACLS = "rejectedAcls";
+
+    private static final Pattern LINE_END = Pattern.compile("\\R");
 
     private RollbackFile() {}
 
@@ -68,11 +74,6 @@ public final class RollbackFile {
 
     /** @param beginning the first fields, which are none if nobody will record the progress of the apply */
     static String text(Json beginning, Target target, Scope scope, Plan plan, Apply apply) {
-        // A sequence number cannot be lowered again.
-        List<Json> changes = plan.changes().stream()
-                .filter(change -> change.kind() != PlanStep.Kind.SET_SEQUENCE)
-                .map(change -> json(change, plan, apply))
-                .toList();
         FetchedZnode marker =
                 plan.actual().getOrDefault(scope.usualMarker(), plan.actual().get(scope.marker()));
         int markerStep = Math.max(
@@ -97,8 +98,7 @@ public final class RollbackFile {
                 .and("owned", Json.bool(!scope.source().equals(Scope.NO_OWNER)))
                 .and("ownsPart", Json.bool(plan.ownership().isPartial()))
                 .and("ownedBefore", ownedBeforeAdoption(scope, plan))
-                .and("protected", Json.strings(scope.protectedPaths()))
-                .and("changes", Json.array(changes));
+                .and("protected", Json.strings(scope.protectedPaths()));
         Planner planner = new Planner(scope);
         if (scope.isAdopting()
                 && planner.marker(plan.actual())
@@ -109,7 +109,18 @@ public final class RollbackFile {
                     planner.ownership(plan.actual()).orElseThrow().addedTo(Json.object(Map.of())));
         }
         // The first line contains only the format of the second one.
-        return Json.object("format", Json.number(scope.fileFormat())) + "\n" + body + "\n";
+        StringBuilder text = new StringBuilder(Json.object("format", Json.number(scope.fileFormat())) + "\n" + body);
+        text.replace(text.length() - 1, text.length(), ",\"changes\":[");
+        Map<String, FetchedZnode> actual = new HashMap<>(plan.actual());
+        String separator = "";
+        for (PlanStep change : plan.changes()) {
+            // A sequence number cannot be lowered again.
+            if (change.kind() != PlanStep.Kind.SET_SEQUENCE) {
+                append(text.append(separator), change, actual, apply);
+                separator = ",";
+            }
+        }
+        return text.append("]}\n").toString();
     }
 
     private static void create(Path file, String text) throws InterruptedException {
@@ -203,43 +214,45 @@ public final class RollbackFile {
                 : state.withSequence(Sequences.NOT_GIVEN);
     }
 
-    static SourceNode read(Path file) {
+    /** Returns the fields of a file. Its list of changes is empty, because each goes to {@code changes} at once. */
+    static SourceNode read(Path file, Consumer<SourceNode> changes) {
         if (file.toString().toLowerCase(Locale.ROOT).endsWith(".snapshot")) {
             throw ShellFailure.usage(file + " is a backup of the whole tree: restore it with 'snapshot restore'");
         }
         if (SavedPlan.isOne(file)) {
             throw ShellFailure.usage(file + " is a saved plan; the rollback file is the one that 'apply' has written");
         }
-        String[] lines = InputFiles.read(file).split("\\R", 2);
-        SourceNode header = JsonSource.parse(file.toString(), lines[0]);
+        String text = InputFiles.read(file);
+        Matcher lineEnd = LINE_END.matcher(text);
+        boolean hasBody = lineEnd.find();
+        SourceNode header = JsonSource.parse(file.toString(), hasBody ? text.substring(0, lineEnd.start()) : text);
         boolean isKnown = header.children().containsKey("format")
                 && field(header, "format").text().matches("[12]");
-        if (!isKnown || lines.length < 2) {
+        if (!isKnown || !hasBody) {
             throw SourceNode.failure(file.toString(), "not a rollback file of format 1 or 2");
         }
-        return JsonSource.parse(file.toString(), lines[1]);
+        return JsonSource.parse(file.toString(), text.substring(lineEnd.end()), Map.of("changes", changes));
     }
 
-    private static Json json(PlanStep change, Plan plan, Apply apply) {
-        Json json = Json.object("change", Json.string(change.kind().name()))
-                .and("path", Json.string(change.path()))
-                .and("secret", Json.bool(change.isSecret()))
-                .and("step", Json.number(apply.stepOf(change.kind(), change.path())));
+    /** Writes the text itself, because objects for all fields of a large plan would take longer than its requests. */
+    private static void append(StringBuilder text, PlanStep change, Map<String, FetchedZnode> actual, Apply apply) {
+        text.append("{\"change\":\"").append(change.kind().name());
+        text.append("\",\"path\":").append(Json.string(change.path()));
+        text.append(",\"secret\":").append(change.isSecret());
+        text.append(",\"step\":").append(apply.stepOf(change.kind(), change.path()));
         if (change.kind() != PlanStep.Kind.CREATE) {
-            Content content = change.before().content();
-            Json before = Json.object("base64", content.isNull() ? Json.NULL : Json.string(content.base64()))
-                    .and("acl", Json.string(AclText.text(change.before().acl())))
-                    .and("kind", Json.string(change.before().kind().text()))
-                    .and("sequence", Json.number(change.before().sequence()));
-            json = json.and("before", before)
-                    .and(
-                            "mzxid",
-                            Json.hex(plan.actual().get(change.path()).stat().getMzxid()));
+            State before = change.before();
+            text.append(",\"before\":{\"base64\":");
+            text.append(before.content().isNull() ? "null" : '"' + before.content().base64() + '"');
+            text.append(",\"acl\":").append(Json.string(AclText.text(before.acl())));
+            text.append(",\"kind\":").append(Json.string(before.kind().text()));
+            text.append(",\"sequence\":").append(before.sequence());
+            text.append("},\"mzxid\":").append(Json.hex(actual.get(change.path()).stat().getMzxid()));
         }
         if (change.kind() == PlanStep.Kind.SET_ACL) {
-            json = json.and("afterAversion", Json.number(apply.aclVersionAfter(change.path())));
+            text.append(",\"afterAversion\":").append(apply.aclVersionAfter(change.path()));
         }
-        return json.and("afterDigest", Json.string(Digest.of(change.after().content())))
-                .and("afterAcl", Json.string(AclText.text(change.after().acl())));
+        text.append(",\"afterDigest\":\"").append(Digest.of(change.after().content()));
+        text.append("\",\"afterAcl\":").append(Json.string(AclText.text(change.after().acl()))).append('}');
     }
 }

@@ -21,6 +21,10 @@ public final class AclText {
 
     /** Reads a list. Unlike zkCli, an entry or a letter that makes no sense is an error and not left out. */
     public static List<ACL> parse(String text) {
+        if (text.equals(OPEN)) {
+            // A rollback file has this ACL for nearly every znode.
+            return new ArrayList<>(List.of(new ACL(ZooDefs.Perms.ALL, new Id("world", "anyone"))));
+        }
         List<ACL> entries = new ArrayList<>();
         try {
             for (AclNotation.Entry entry : AclNotation.parse(text)) {
