@@ -62,11 +62,22 @@ public final class AclNotation {
     /** Returns {@code scheme:id}, in quotes if it needs them. */
     public static String identity(String scheme, String id) {
         String plain = scheme + ":" + id;
-        if (!MISLEADING.matcher(plain).find()) {
+        if (isOrdinary(plain) || !MISLEADING.matcher(plain).find()) {
             return plain;
         }
         return "\"" + ESCAPED.matcher(plain).replaceAll(found -> Matcher.quoteReplacement(escape(found.group())))
                 + "\"";
+    }
+
+    /** None of these characters misleads, and the pattern is slow for a plan with many ACLs. */
+    private static boolean isOrdinary(String identity) {
+        for (int at = 0; at < identity.length(); at++) {
+            char c = identity.charAt(at);
+            if (c <= ',' || c > '~' || c == '>') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String escape(String character) {

@@ -269,10 +269,15 @@ public final class ProvisionOptions {
     }
 
     public static void print(Invocation call, List<String> lines) {
-        if (call.output().isDataDisplayed()) {
-            lines.forEach(line -> printColoured(call.output(), line));
+        print(call.output(), lines);
+    }
+
+    /** Prints the lines of a plan, in the colours of their signs if a person sees them. */
+    public static void print(Output output, List<String> lines) {
+        if (output.isDataDisplayed()) {
+            lines.forEach(line -> printColoured(output, line));
         } else {
-            call.output().lines(lines);
+            output.lines(lines);
         }
     }
 

@@ -1,15 +1,16 @@
 package io.paddock.shell.command.znode;
 
 import io.paddock.provision.Permissions;
+import io.paddock.provision.PlanText;
 import io.paddock.provision.text.Json;
 import io.paddock.provision.tree.AclChange;
 import io.paddock.provision.tree.AclText;
 import io.paddock.provision.tree.Batches;
 import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.HiddenAcl;
+import io.paddock.shell.command.ProvisionOptions;
 import io.paddock.shell.outcome.ExitStatus;
 import io.paddock.shell.outcome.ShellFailure;
-import io.paddock.shell.output.Colour;
 import io.paddock.shell.output.Output;
 import io.paddock.shell.session.ClientTree;
 import io.paddock.shell.session.Detail;
@@ -17,11 +18,13 @@ import io.paddock.shell.session.SubtreeReader;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooDefs;
@@ -33,12 +36,15 @@ final class AclPlan {
     private final AclEdit edit;
     private final List<FetchedZnode> changed = new ArrayList<>();
 
+    /** The new ACL for each old one. Most znodes of a subtree share a few. */
+    private final Map<List<ACL>, List<ACL>> results = new HashMap<>();
+
     /** Fails unless this session may make every change. */
     AclPlan(AclEdit edit, Collection<FetchedZnode> znodes, Permissions permissions)
             throws KeeperException, InterruptedException {
         this.edit = edit;
         for (FetchedZnode znode : znodes) {
-            List<ACL> after = edit.applyTo(znode.acl());
+            List<ACL> after = after(znode);
             boolean isChanged = !after.equals(znode.acl());
             if ((isChanged || HiddenAcl.isHidden(edit.matches(znode.acl())))
                     && !permissions.allows(znode, ZooDefs.Perms.ADMIN)) {
@@ -58,6 +64,10 @@ final class AclPlan {
         }
     }
 
+    private List<ACL> after(FetchedZnode znode) {
+        return results.computeIfAbsent(znode.acl(), edit::applyTo);
+    }
+
     int size() {
         return changed.size();
     }
@@ -65,7 +75,7 @@ final class AclPlan {
     /** Returns the znodes whose ACL only the super user can change afterwards. */
     List<FetchedZnode> frozen() {
         return changed.stream()
-                .filter(znode -> hasAdmin(znode.acl()) && !hasAdmin(edit.applyTo(znode.acl())))
+                .filter(znode -> hasAdmin(znode.acl()) && !hasAdmin(after(znode)))
                 .toList();
     }
 
@@ -74,7 +84,7 @@ final class AclPlan {
             output.json(Json.object(
                     "changes", Json.array(changed.stream().map(this::json).toList())));
         } else {
-            changed.forEach(znode -> print(output, znode));
+            printChanges(output);
             output.line(changed.isEmpty() ? "Nothing to do" : "Plan: " + count(size()) + " to change.");
         }
         List<FetchedZnode> frozen = frozen();
@@ -84,25 +94,29 @@ final class AclPlan {
         }
     }
 
-    private void print(Output output, FetchedZnode znode) {
-        List<ACL> after = edit.applyTo(znode.acl());
-        output.line("~ " + znode.path(), Colour.YELLOW);
-        missing(znode.acl(), after).forEach(entry -> output.line("    - " + entry, Colour.RED));
-        missing(after, znode.acl()).forEach(entry -> output.line("    + " + entry, Colour.GREEN));
+    private void printChanges(Output output) {
+        Map<List<ACL>, List<String>> differences = new HashMap<>();
+        List<String> lines = new ArrayList<>();
+        for (FetchedZnode znode : changed) {
+            lines.add("~ " + znode.path());
+            lines.addAll(differences.computeIfAbsent(znode.acl(), before -> Stream.concat(
+                            missing("- ", before, after(znode)), missing("+ ", after(znode), before))
+                    .toList()));
+        }
+        ProvisionOptions.print(output, lines);
     }
 
-    private static List<String> missing(List<ACL> entries, List<ACL> in) {
+    private static Stream<String> missing(String sign, List<ACL> entries, List<ACL> in) {
         Set<ACL> present = new HashSet<>(in);
         return entries.stream()
                 .filter(entry -> !present.contains(entry))
-                .map(entry -> AclText.text(List.of(entry)))
-                .toList();
+                .map(entry -> PlanText.INDENT + sign + AclText.text(List.of(entry)));
     }
 
     private Json json(FetchedZnode znode) {
         return Json.object("path", Json.string(znode.path()))
                 .and("before", AclText.json(znode.acl()))
-                .and("after", AclText.json(edit.applyTo(znode.acl())));
+                .and("after", AclText.json(after(znode)));
     }
 
     private static boolean hasAdmin(List<ACL> acl) {
@@ -148,7 +162,7 @@ final class AclPlan {
             FetchedZnode now = current.get(znode.path());
             if (now != null && now.acl().equals(znode.acl())) {
                 changes.add(new AclChange(
-                        znode.path(), edit.applyTo(znode.acl()), znode.stat().getAversion()));
+                        znode.path(), after(znode), znode.stat().getAversion()));
             } else {
                 codes.put(znode.path(), now == null ? Code.NONODE : Code.BADVERSION);
             }
