@@ -15,10 +15,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.stream.Collectors;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
@@ -33,6 +37,9 @@ final class PagedRead {
 
     /** A znode in a page costs about a tenth of a single request. */
     private static final int SCANNED_FOR_EACH = 10;
+
+    /** For fewer children of one parent, single requests are as fast as a page. */
+    static final int MANY_SIBLINGS = 50;
 
     private final SizeCheckingClient client;
     private final Wanted wanted;
@@ -110,17 +117,59 @@ final class PagedRead {
             Set<String> missing = new HashSet<>(paths);
             long left = (long) SCANNED_FOR_EACH * paths.size();
             while (reading.get().hasNext() && !missing.isEmpty() && left > 0) {
-                for (SubtreeRecord record : reading.get().next("")) {
-                    String path = pathOf(record);
-                    left--;
-                    if (missing.remove(path) && isComplete(record)) {
-                        found.add(znode(path, record));
-                    }
-                }
+                List<SubtreeRecord> records = reading.get().next("");
+                left -= records.size();
+                take(records, missing, found);
             }
             reading.get().end();
         }
         return FetchedZnode.byPath(found);
+    }
+
+    /**
+     * Returns those of some znodes that have many siblings among them, from one page for each parent. The requests
+     * travel together. The others may exist too, and single requests report any error.
+     *
+     * @param wide the parents whose children do not fit into a page; gets those that this call finds
+     */
+    NavigableMap<String, FetchedZnode> siblings(Collection<String> paths, Set<String> wide)
+            throws InterruptedException {
+        Map<String, BlockingQueue<Optional<byte[]>>> replies = new LinkedHashMap<>();
+        paths.stream()
+                .collect(Collectors.groupingBy(ZnodePaths::parent, Collectors.counting()))
+                .forEach((parent, count) -> {
+                    String onServer = client.serverPath(parent);
+                    boolean isOrdinary = !parent.equals("/") && !ZnodePaths.isWithin("/zookeeper", onServer);
+                    if (count >= MANY_SIBLINGS && isOrdinary && !wide.contains(parent)) {
+                        Detail detail = wanted.detail();
+                        replies.put(parent, send(new SubtreeRequest.Begin(onServer, 1, detail.hasData(), detail.hasAcl(), pageBytes)));
+                    }
+                });
+        Set<String> missing = new HashSet<>(paths);
+        List<FetchedZnode> found = new ArrayList<>();
+        for (Map.Entry<String, BlockingQueue<Optional<byte[]>>> reply : replies.entrySet()) {
+            Optional<SubtreePage> page = reply.getValue().take().map(SubtreePage::decode);
+            if (page.isPresent() && page.get().state() == SubtreePage.State.LAST) {
+                take(SubtreeRecords.decode(page.get().records()), missing, found);
+            } else if (page.isPresent()) {
+                wide.add(reply.getKey());
+                var _ = send(new SubtreeRequest.End(page.get().id()));
+            }
+        }
+        return FetchedZnode.byPath(found);
+    }
+
+    private BlockingQueue<Optional<byte[]>> send(SubtreeRequest request) {
+        return client.askServerData(ServerExtension.FEATURES + "/subtree/" + request.text());
+    }
+
+    private void take(List<SubtreeRecord> records, Set<String> missing, List<FetchedZnode> found) {
+        for (SubtreeRecord record : records) {
+            String path = pathOf(record);
+            if (missing.remove(path) && isComplete(record)) {
+                found.add(znode(path, record));
+            }
+        }
     }
 
     private Optional<Reading> begin(String root, int depthMax) throws KeeperException, InterruptedException {

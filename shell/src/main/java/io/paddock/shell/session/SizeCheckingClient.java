@@ -6,7 +6,10 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import org.apache.jute.Record;
+import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.MultiOperationRecord;
@@ -159,6 +162,23 @@ final class SizeCheckingClient extends GatedClient {
         GetDataResponse response = new GetDataResponse();
         call(ZooDefs.OpCode.getData, new GetDataRequest(serverPath, false), response, serverPath);
         return response.getData();
+    }
+
+    /** Like {@link #getServerData}, but does not wait. The queue gets one element, which is empty after any error. */
+    BlockingQueue<Optional<byte[]>> askServerData(String serverPath) {
+        BlockingQueue<Optional<byte[]>> reply = new ArrayBlockingQueue<>(1);
+        AsyncCallback.DataCallback callback = (_, _, _, data, _) -> reply.add(Optional.ofNullable(data));
+        cnxn.queuePacket(
+                new RequestHeader(0, ZooDefs.OpCode.getData),
+                new ReplyHeader(),
+                new GetDataRequest(serverPath, false),
+                new GetDataResponse(),
+                callback,
+                serverPath,
+                serverPath,
+                null,
+                null);
+        return reply;
     }
 
     /** Returns the stat at a path of the server, which does not begin at the chroot. */

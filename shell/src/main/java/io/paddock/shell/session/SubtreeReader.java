@@ -5,9 +5,11 @@ import io.paddock.provision.tree.Tree;
 import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.subtree.SubtreeRequest;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
@@ -21,13 +23,16 @@ import org.apache.zookeeper.ZooKeeper;
  */
 public final class SubtreeReader implements Tree.Reader {
 
-    /** For fewer znodes, single requests are as fast as a page. */
+    /** For fewer znodes, a scan of their common subtree does not pay. */
     private static final int MANY_ZNODES = 1_000;
 
     private final ZooKeeper zooKeeper;
     private final Wanted wanted;
     private final boolean usesPages;
     private final Optional<Watcher> watcher;
+
+    /** The znodes whose children have not fitted into one page. */
+    private final Set<String> wideParents = new HashSet<>();
 
     /** Creates a reader that skips unwanted subtrees, and reports how many znodes it has read. */
     public SubtreeReader(ZooKeeper zooKeeper, Detail detail, Predicate<String> isWanted, IntConsumer progress) {
@@ -129,15 +134,25 @@ public final class SubtreeReader implements Tree.Reader {
     @Override
     public NavigableMap<String, FetchedZnode> readEach(Collection<String> paths)
             throws KeeperException, InterruptedException {
-        Optional<PagedRead> pages =
-                usesPages && paths.size() >= MANY_ZNODES ? PagedRead.offeredTo(zooKeeper, wanted) : Optional.empty();
-        NavigableMap<String, FetchedZnode> found =
-                pages.isPresent() ? pages.get().some(paths) : new TreeMap<>(ZnodePaths.ORDER);
+        NavigableMap<String, FetchedZnode> found = readInPages(paths);
         if (found.size() < paths.size()) {
             List<String> rest =
                     paths.stream().filter(path -> !found.containsKey(path)).toList();
             found.putAll(new PipelinedRead(zooKeeper, wanted, watcher).each(rest));
         }
         return found;
+    }
+
+    /** Returns those of the znodes for which pages are cheaper than single requests. */
+    private NavigableMap<String, FetchedZnode> readInPages(Collection<String> paths)
+            throws KeeperException, InterruptedException {
+        // The data of unwanted siblings may be large.
+        int fewest = wanted.detail().hasData() ? MANY_ZNODES : PagedRead.MANY_SIBLINGS;
+        Optional<PagedRead> pages =
+                usesPages && paths.size() >= fewest ? PagedRead.offeredTo(zooKeeper, wanted) : Optional.empty();
+        if (pages.isEmpty()) {
+            return new TreeMap<>(ZnodePaths.ORDER);
+        }
+        return paths.size() >= MANY_ZNODES ? pages.get().some(paths) : pages.get().siblings(paths, wideParents);
     }
 }

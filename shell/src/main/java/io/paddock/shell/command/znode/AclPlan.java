@@ -133,9 +133,10 @@ final class AclPlan {
     void write(ZooKeeper zooKeeper, Output output) throws KeeperException, InterruptedException {
         int done = 0;
         boolean isStopped = false;
+        SubtreeReader reader = new SubtreeReader(zooKeeper, Detail.ACL, path -> true, count -> {});
         try {
             for (List<FetchedZnode> group : Batches.groups(changed)) {
-                Map<String, Code> codes = writePart(zooKeeper, group);
+                Map<String, Code> codes = writePart(zooKeeper, reader, group);
                 done += Collections.frequency(codes.values(), Code.OK);
                 output.progress("Changed " + done + " of " + count(size()));
                 check(codes);
@@ -151,11 +152,10 @@ final class AclPlan {
         }
     }
 
-    private Map<String, Code> writePart(ZooKeeper zooKeeper, List<FetchedZnode> planned)
+    private Map<String, Code> writePart(ZooKeeper zooKeeper, SubtreeReader reader, List<FetchedZnode> planned)
             throws KeeperException, InterruptedException {
         // While the user has read the plan, a znode may have been created again, with the same version but another ACL.
-        Map<String, FetchedZnode> current = new SubtreeReader(zooKeeper, Detail.ACL, path -> true, count -> {})
-                .readEach(planned.stream().map(FetchedZnode::path).toList());
+        Map<String, FetchedZnode> current = reader.readEach(planned.stream().map(FetchedZnode::path).toList());
         Map<String, Code> codes = new TreeMap<>();
         List<AclChange> changes = new ArrayList<>();
         for (FetchedZnode znode : planned) {
