@@ -92,9 +92,12 @@ public final class TextFile {
     private static String decode(byte[] bytes, String unlessUtf8) throws InvalidTextException {
         Mark mark = markOf(bytes);
         ByteBuffer rest = ByteBuffer.wrap(bytes, mark.length(), bytes.length - mark.length());
-        String text;
+        // This quick way replaces invalid bytes with a character that valid text rarely has.
+        String text = new String(bytes, mark.length(), bytes.length - mark.length(), mark.charset());
         try {
-            text = mark.charset().newDecoder().decode(rest).toString();
+            if (text.indexOf('\ufffd') >= 0) {
+                text = mark.charset().newDecoder().decode(rest).toString();
+            }
         } catch (CharacterCodingException e) {
             if (unlessUtf8.isEmpty() || !mark.charset().equals(StandardCharsets.UTF_8)) {
                 throw failureAfter(

@@ -21,6 +21,9 @@ public final class PlanSlips {
 
     /** Fails if an empty variable would erase a value, or become a part of one that the plan does not show. */
     static void refuseEmptyVariables(String root, DesiredTree desired, List<PlanStep> changes) {
+        if (desired.znodes().values().stream().allMatch(znode -> znode.supply().equals(Supply.NONE))) {
+            return;
+        }
         for (PlanStep step : changes) {
             Desired znode = desired.znodes().get(ZnodePaths.relative(root, step.path()));
             boolean isData = step.kind() == PlanStep.Kind.SET || step.kind() == PlanStep.Kind.CREATE;

@@ -28,6 +28,9 @@ final class QuotaForecast {
     }
 
     void add(PlanStep step) {
+        if (quotas.isEmpty()) {
+            return;
+        }
         int bytes = step.after().content().size() - step.before().content().size();
         switch (step.kind()) {
             case CREATE -> write(step.path(), 1, bytes);
