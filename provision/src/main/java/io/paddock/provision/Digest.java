@@ -45,8 +45,11 @@ final class Digest {
             Desired desired = entry.getValue();
             List<ACL> acl = acls.getOrDefault(ZnodePaths.under(plan.root(), entry.getKey()), List.of());
             boolean isPublic = !secrets.contains(entry.getKey()) && Permissions.allowsAnyone(acl, ZooDefs.Perms.READ);
-            String line = entry.getKey() + "\n" + desired.isContentGiven() + (isPublic ? of(desired.content(), ofData) : "")
-                    + desired.isAclGiven() + aclTexts.computeIfAbsent(desired.acl(), given -> HiddenAcl.hide(given).toString())
+            String line = entry.getKey() + "\n" + desired.isContentGiven()
+                    + (isPublic ? of(desired.content(), ofData) : "")
+                    + desired.isAclGiven()
+                    + aclTexts.computeIfAbsent(
+                            desired.acl(), given -> HiddenAcl.hide(given).toString())
                     + (desired.kind().isPersistent() ? "" : desired.kind().text()) + "\n";
             digest.update(line.getBytes(StandardCharsets.UTF_8));
         }

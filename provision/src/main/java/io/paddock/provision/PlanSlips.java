@@ -73,7 +73,9 @@ public final class PlanSlips {
         for (String path : exposed) {
             if (!rules.surelyCovers(path)) {
                 throw SourceNode.failure(
-                        desired.znodes().get(ZnodePaths.relative(plan.root(), path)).where(),
+                        desired.znodes()
+                                .get(ZnodePaths.relative(plan.root(), path))
+                                .where(),
                         "everybody could read and change the new znode " + path + ", because it does not inherit the"
                                 + " ACL that protects the znode above it; give it an ACL with $acl or $subtreeAcl, such"
                                 + " as \"auth::cdrwa\", or \"" + Export.OPEN + "\" if it is to be open");
@@ -101,7 +103,9 @@ public final class PlanSlips {
                 isProtected.put(parent, !Permissions.isReadableByEverybody(acl));
             }
             if (isProtected.get(parent)
-                    && !desired.znodes().get(ZnodePaths.relative(plan.root(), step.path())).isAclGiven()) {
+                    && !desired.znodes()
+                            .get(ZnodePaths.relative(plan.root(), step.path()))
+                            .isAclGiven()) {
                 exposed.add(step.path());
             }
         }

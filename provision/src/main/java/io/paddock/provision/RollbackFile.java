@@ -243,16 +243,20 @@ public final class RollbackFile {
         if (change.kind() != PlanStep.Kind.CREATE) {
             State before = change.before();
             text.append(",\"before\":{\"base64\":");
-            text.append(before.content().isNull() ? "null" : '"' + before.content().base64() + '"');
+            text.append(
+                    before.content().isNull() ? "null" : '"' + before.content().base64() + '"');
             text.append(",\"acl\":").append(Json.string(AclText.text(before.acl())));
             text.append(",\"kind\":").append(Json.string(before.kind().text()));
             text.append(",\"sequence\":").append(before.sequence());
-            text.append("},\"mzxid\":").append(Json.hex(actual.get(change.path()).stat().getMzxid()));
+            text.append("},\"mzxid\":")
+                    .append(Json.hex(actual.get(change.path()).stat().getMzxid()));
         }
         if (change.kind() == PlanStep.Kind.SET_ACL) {
             text.append(",\"afterAversion\":").append(apply.aclVersionAfter(change.path()));
         }
         text.append(",\"afterDigest\":\"").append(Digest.of(change.after().content()));
-        text.append("\",\"afterAcl\":").append(Json.string(AclText.text(change.after().acl()))).append('}');
+        text.append("\",\"afterAcl\":")
+                .append(Json.string(AclText.text(change.after().acl())))
+                .append('}');
     }
 }

@@ -42,7 +42,8 @@ class SmallHeapTest {
 
             List<String> inParts = run(servers, "-Xmx24m", directory);
 
-            assertThat(inParts.stream().filter(line -> line.contains("OutOfMemory"))).isEmpty();
+            assertThat(inParts.stream().filter(line -> line.contains("OutOfMemory")))
+                    .isEmpty();
             assertThat(whole).contains("/app/b/closed", "/app/b/~/50/50", "└── c (1)");
             assertThat(inParts).isEqualTo(whole);
         } finally {
@@ -83,7 +84,8 @@ class SmallHeapTest {
                 JavaCommand.ofShell("-s", servers, "--connect-timeout", "60000", "--keep-going", "-c", COMMANDS));
         command.add(1, heap);
         Path errors = directory.resolve("errors");
-        Process shell = new ProcessBuilder(command).redirectError(errors.toFile()).start();
+        Process shell =
+                new ProcessBuilder(command).redirectError(errors.toFile()).start();
         try (BufferedReader output = shell.inputReader(StandardCharsets.UTF_8)) {
             List<String> lines = new ArrayList<>();
             output.lines().forEach(line -> lines.add(line.replace(LONG, "LONG")));

@@ -142,7 +142,10 @@ final class PagedRead {
                     boolean isOrdinary = !parent.equals("/") && !ZnodePaths.isWithin("/zookeeper", onServer);
                     if (count >= MANY_SIBLINGS && isOrdinary && !wide.contains(parent)) {
                         Detail detail = wanted.detail();
-                        replies.put(parent, send(new SubtreeRequest.Begin(onServer, 1, detail.hasData(), detail.hasAcl(), pageBytes)));
+                        replies.put(
+                                parent,
+                                send(new SubtreeRequest.Begin(
+                                        onServer, 1, detail.hasData(), detail.hasAcl(), pageBytes)));
                     }
                 });
         Set<String> missing = new HashSet<>(paths);
@@ -295,7 +298,8 @@ final class PagedRead {
                 dropped.add(path);
             } else if (isComplete(record)) {
                 znodes.add(znode(path, record));
-                heapBytes += Wanted.heapBytes(path.length()) + znodes.getLast().content().size();
+                heapBytes += Wanted.heapBytes(path.length())
+                        + znodes.getLast().content().size();
             } else {
                 dropped.add(path);
                 closed.add(path);

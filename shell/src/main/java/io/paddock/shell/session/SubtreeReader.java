@@ -70,13 +70,25 @@ public final class SubtreeReader implements Tree.Reader {
 
     /** Returns a reader that leaves out a subtree which it may not read, if {@code isSkipped} accepts its root. */
     public SubtreeReader skipping(Predicate<String> isSkipped) {
-        return with(new Wanted(wanted.detail(), wanted.depthMax(), wanted.paths(), isSkipped, wanted.progress(), wanted.heapBytesMax()));
+        return with(new Wanted(
+                wanted.detail(),
+                wanted.depthMax(),
+                wanted.paths(),
+                isSkipped,
+                wanted.progress(),
+                wanted.heapBytesMax()));
     }
 
     /** Returns a reader of the root alone for 0, of the root and its children for 1, and so on. */
     public SubtreeReader toDepth(int depthMax) {
         int depth = Math.clamp(depthMax, 0, SubtreeRequest.ANY_DEPTH);
-        return with(new Wanted(wanted.detail(), depth, wanted.paths(), wanted.skipsClosed(), wanted.progress(), wanted.heapBytesMax()));
+        return with(new Wanted(
+                wanted.detail(),
+                depth,
+                wanted.paths(),
+                wanted.skipsClosed(),
+                wanted.progress(),
+                wanted.heapBytesMax()));
     }
 
     private SubtreeReader with(Wanted other) {
@@ -116,7 +128,12 @@ public final class SubtreeReader implements Tree.Reader {
     public Optional<NavigableMap<String, FetchedZnode>> readIfWithin(long heapBytesMax, Collection<String> roots)
             throws KeeperException, InterruptedException {
         Wanted limited = new Wanted(
-                wanted.detail(), wanted.depthMax(), wanted.paths(), wanted.skipsClosed(), wanted.progress(), heapBytesMax);
+                wanted.detail(),
+                wanted.depthMax(),
+                wanted.paths(),
+                wanted.skipsClosed(),
+                wanted.progress(),
+                heapBytesMax);
         try {
             return Optional.of(with(limited).readSubtrees(roots));
         } catch (Wanted.TooLarge _) {
@@ -153,6 +170,8 @@ public final class SubtreeReader implements Tree.Reader {
         if (pages.isEmpty()) {
             return new TreeMap<>(ZnodePaths.ORDER);
         }
-        return paths.size() >= MANY_ZNODES ? pages.get().some(paths) : pages.get().siblings(paths, wideParents);
+        return paths.size() >= MANY_ZNODES
+                ? pages.get().some(paths)
+                : pages.get().siblings(paths, wideParents);
     }
 }

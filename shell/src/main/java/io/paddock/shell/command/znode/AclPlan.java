@@ -99,9 +99,10 @@ final class AclPlan {
         List<String> lines = new ArrayList<>();
         for (FetchedZnode znode : changed) {
             lines.add("~ " + znode.path());
-            lines.addAll(differences.computeIfAbsent(znode.acl(), before -> Stream.concat(
-                            missing("- ", before, after(znode)), missing("+ ", after(znode), before))
-                    .toList()));
+            lines.addAll(differences.computeIfAbsent(
+                    znode.acl(),
+                    before -> Stream.concat(missing("- ", before, after(znode)), missing("+ ", after(znode), before))
+                            .toList()));
         }
         ProvisionOptions.print(output, lines);
     }
@@ -155,14 +156,15 @@ final class AclPlan {
     private Map<String, Code> writePart(ZooKeeper zooKeeper, SubtreeReader reader, List<FetchedZnode> planned)
             throws KeeperException, InterruptedException {
         // While the user has read the plan, a znode may have been created again, with the same version but another ACL.
-        Map<String, FetchedZnode> current = reader.readEach(planned.stream().map(FetchedZnode::path).toList());
+        Map<String, FetchedZnode> current =
+                reader.readEach(planned.stream().map(FetchedZnode::path).toList());
         Map<String, Code> codes = new TreeMap<>();
         List<AclChange> changes = new ArrayList<>();
         for (FetchedZnode znode : planned) {
             FetchedZnode now = current.get(znode.path());
             if (now != null && now.acl().equals(znode.acl())) {
-                changes.add(new AclChange(
-                        znode.path(), after(znode), znode.stat().getAversion()));
+                changes.add(
+                        new AclChange(znode.path(), after(znode), znode.stat().getAversion()));
             } else {
                 codes.put(znode.path(), now == null ? Code.NONODE : Code.BADVERSION);
             }

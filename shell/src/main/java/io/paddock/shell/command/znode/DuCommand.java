@@ -1,7 +1,6 @@
 package io.paddock.shell.command.znode;
 
 import io.paddock.provision.text.Json;
-import io.paddock.provision.tree.FetchedZnode;
 import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PartialWalk;
@@ -35,15 +34,18 @@ public final class DuCommand implements ShellCommand {
         Map<String, Usage> usages = new LinkedHashMap<>();
         boolean listsChildren = !call.has("-s");
         PartialWalk walk = new PartialWalk(call);
-        walk.readInParts(root, Detail.STAT, part -> part.znodes().forEach((path, znode) -> {
-            long bytes = znode.stat().getDataLength();
-            add(usages, root, bytes);
-            if (listsChildren && !path.equals(root)) {
-                String relative = ZnodePaths.relative(root, path);
-                int slash = relative.indexOf('/');
-                add(usages, ZnodePaths.child(root, slash < 0 ? relative : relative.substring(0, slash)), bytes);
-            }
-        }));
+        walk.readInParts(
+                root,
+                Detail.STAT,
+                part -> part.znodes().forEach((path, znode) -> {
+                    long bytes = znode.stat().getDataLength();
+                    add(usages, root, bytes);
+                    if (listsChildren && !path.equals(root)) {
+                        String relative = ZnodePaths.relative(root, path);
+                        int slash = relative.indexOf('/');
+                        add(usages, ZnodePaths.child(root, slash < 0 ? relative : relative.substring(0, slash)), bytes);
+                    }
+                }));
         Usage sum = usages.remove(root);
         List<Usage> children = List.copyOf(usages.values());
         if (call.has("-S")) {

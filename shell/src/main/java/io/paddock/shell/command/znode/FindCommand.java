@@ -41,14 +41,18 @@ public final class FindCommand implements ShellCommand {
         PartialWalk walk = new PartialWalk(call);
         List<String> paths = new ArrayList<>();
         Consumer<List<String>> print = call.output().isJson() ? paths::addAll : call.output()::lines;
-        walk.readInParts(call.pathOrHere(0), Detail.STAT, part -> print.accept(part.znodes().values().stream()
-                .filter(znode -> glob.matcher(ZnodePaths.name(znode.path())).matches())
-                .filter(znode -> znode.stat().getDataLength() >= bytesMin)
-                .filter(znode -> znode.stat().getNumChildren() >= childrenMin)
-                .filter(znode -> !call.has("-e") || znode.isEphemeral())
-                .filter(znode -> !call.has("--empty") || isEmpty(znode))
-                .map(FetchedZnode::path)
-                .toList()));
+        walk.readInParts(
+                call.pathOrHere(0),
+                Detail.STAT,
+                part -> print.accept(part.znodes().values().stream()
+                        .filter(znode ->
+                                glob.matcher(ZnodePaths.name(znode.path())).matches())
+                        .filter(znode -> znode.stat().getDataLength() >= bytesMin)
+                        .filter(znode -> znode.stat().getNumChildren() >= childrenMin)
+                        .filter(znode -> !call.has("-e") || znode.isEphemeral())
+                        .filter(znode -> !call.has("--empty") || isEmpty(znode))
+                        .map(FetchedZnode::path)
+                        .toList()));
         if (call.output().isJson()) {
             call.output().json(Json.object("paths", Json.strings(paths)));
         }

@@ -135,7 +135,8 @@ public final class LsCommand implements ShellCommand {
         if (isWatching) {
             // The client keeps each watched path anyway, so parts would save no memory.
             SubtreeReader reader = Subtree.reader(call, call.zooKeeper(), Detail.STAT, any -> true);
-            List<String> paths = new ArrayList<>(walk.read(root, reader.watching()).keySet());
+            List<String> paths =
+                    new ArrayList<>(walk.read(root, reader.watching()).keySet());
             paths.addAll(walk.skipped());
             paths.forEach(path -> call.session().watching(path, ShellWatchKind.CHILDREN));
             printSubtree(call, root, paths);

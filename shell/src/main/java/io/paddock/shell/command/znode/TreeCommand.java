@@ -6,7 +6,6 @@ import io.paddock.provision.tree.ZnodePaths;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.PartialWalk;
 import io.paddock.shell.command.ShellCommand;
-import io.paddock.shell.command.Subtree;
 import io.paddock.shell.command.SubtreeParts;
 import io.paddock.shell.command.Syntax;
 import io.paddock.shell.outcome.ExitStatus;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import org.apache.zookeeper.KeeperException;
 
 /** Draws a subtree. */
@@ -79,7 +77,8 @@ public final class TreeCommand implements ShellCommand {
         void add(SubtreeParts.Part part) {
             if (!part.laterChildren().isEmpty()) {
                 String parent = part.znodes().firstKey();
-                lastOfAllParts.put(parent, ZnodePaths.child(parent, part.laterChildren().getLast()));
+                lastOfAllParts.put(
+                        parent, ZnodePaths.child(parent, part.laterChildren().getLast()));
             }
             Map<String, String> lastChildren = new HashMap<>();
             part.znodes().keySet().forEach(path -> lastChildren.put(ZnodePaths.parent(path), path));
