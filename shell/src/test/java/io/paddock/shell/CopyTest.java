@@ -77,7 +77,7 @@ class CopyTest {
             delimiter = '|',
             value = {
                 "create /p x world:anyone:r | /p/missing/app | a: 1 | No permission to create /p/missing",
-                "create /p x ip:192.0.2.1:cdrwa | /p/app | a: 1 | No permission to create /p/app",
+                "create /p x ip:192.0.2.1:cdrwa | /p/app | $acl: 'world:anyone:cdrwa' | No permission to create /p/app",
                 "create /p x world:anyone:rw | /p | $data: y | No permission to create /p/.provisioned",
                 "create /p x world:anyone:r,ip:192.0.2.1:w | / | p: y | No permission to set /p",
                 "create /p x world:anyone:r | / | p: {$acl: 'world:anyone:rw'} | No permission to set acl /p",
@@ -178,7 +178,7 @@ class CopyTest {
         ann(0, before);
         String file = source(yaml.formatted("{$data: hunter2}")) + " --root " + root;
 
-        assertThat(ann(2, "plan " + file)).contains("everybody could read and change the new znode " + path + ",");
+        assertThat(ann(1, "plan " + file)).contains("everybody could read and change the new znode " + path + ",");
         assertThat(ann(2, "apply " + file + YES)).contains("$subtreeAcl").doesNotContain("hunter2");
 
         ann(1, "stat " + path);

@@ -642,7 +642,7 @@ class ProvisionTest {
         });
         assertThat(run("plan", folder.resolve("missing.yaml").toString()).code())
                 .isEqualTo(1);
-        assertThat(apply(file("c.yaml", "a: {b: {c: x, $acl: 'digest:ann:nobodyknows:r'}}\n")))
+        assertThat(apply(file("c.yaml", "a: {b: {c: x, $subtreeAcl: 'digest:ann:nobodyknows:r'}}\n")))
                 .isEqualTo(ExitStatus.NOT_AUTHORISED);
         assertThat(transcript.text()).contains("No permission to create /a/b/c: the ACL of /a/b does not allow it");
         run("create", "/mine", "x", "digest:ann:OFnvjNh7yR0bWiQw7idxiC1RRiI=:cdrwa,world:anyone:r");

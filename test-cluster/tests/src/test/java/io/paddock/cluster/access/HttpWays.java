@@ -165,13 +165,14 @@ final class HttpWays {
 
     private static Seen applyPlan(Caller caller, GuardedServer server) throws Exception {
         String target = "POST /v1/plans?root=" + server.plant();
-        Seen plan = send(caller, server, target, "child: x");
+        String source = "child: {$data: x, $acl: 'world:anyone:cdrwa'}";
+        Seen plan = send(caller, server, target, source);
         return plan.isAllowed()
                 ? send(
                         caller,
                         server,
                         target + "&approve=" + plan.text().replaceFirst("(?s).*\"fingerprint\" : \"(\\w+).*", "$1"),
-                        "child: x")
+                        source)
                 : plan;
     }
 
