@@ -18,6 +18,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +39,9 @@ class InterruptedApplyTest {
     private static final String OPEN = " world:anyone:cdrwa";
     private static final String OTHER_ACL = "$acl: 'world:anyone:cdrwa,ip:192.0.2.1:r'";
     private static final String READ_ONLY = "world:anyone:ra";
+
+    /** Enough for more than three transactions of deletions. */
+    private static final int CHILDREN = 1_600;
 
     /** Room for three steps. */
     private static final String SMALL = "450";
@@ -262,6 +267,34 @@ class InterruptedApplyTest {
 
         run(0, "-c", rollback + " --keep-changed; set /app/a x; set /app/c x");
         run(4, "-c", "set /app/b x");
+    }
+
+    /** The stats of the children with long names do not fit into one page. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 400})
+    void aMoveKeepsAZnodeWhoseAclChangesAfterItsFirstDeletions(int padding, ServerUnderTest.Server server)
+            throws Exception {
+        ZooKeeper client = emptyTree(server);
+        try {
+            String prefix = "x".repeat(padding);
+            String yaml = IntStream.range(0, CHILDREN)
+                    .mapToObj(child -> prefix + child + ": 1\n")
+                    .collect(Collectors.joining());
+            run(0, "apply", file(yaml), "--root", "/from", "--yes", "--no-backup");
+            String deletedLast = "/from/" + prefix + 0;
+            relay.beforeEachWrite(() -> {
+                unchecked(() -> client.exists("/from", false).getNumChildren() < CHILDREN
+                        ? client.setACL(deletedLast, AclText.parse(READ_ONLY), -1)
+                        : null);
+                return true;
+            });
+
+            assertThat(run(1, "mv", "/from", "/to")).contains(deletedLast + " was changed by somebody else");
+
+            assertThat(client.exists(deletedLast, false)).isNotNull();
+        } finally {
+            client.close();
+        }
     }
 
     /** Creates three open znodes, and returns the command that makes them read-only. */

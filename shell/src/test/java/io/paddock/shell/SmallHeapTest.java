@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnAServer
 @Tag("long")
 class SmallHeapTest {
-    /** Long paths fill a heap with few znodes. */
-    private static final String LONG = "/app/b/" + "x".repeat(3_000);
+    private static final String LARGE = "/app/b/large";
 
     private static final String COMMANDS =
             "ls -R /app; tree -s /app; tree -L 3 /app; find /app -n 7; grep -l 77 /app; du /app; ls -R /missing";
@@ -40,7 +39,7 @@ class SmallHeapTest {
             plant(client);
             List<String> whole = run(servers, "-Xmx256m", directory);
 
-            List<String> inParts = run(servers, "-Xmx24m", directory);
+            List<String> inParts = run(servers, "-Xmx20m", directory);
 
             assertThat(inParts.stream().filter(line -> line.contains("OutOfMemory")))
                     .isEmpty();
@@ -57,16 +56,16 @@ class SmallHeapTest {
     /** Creates a wide znode and many small subtrees, between siblings that sort differently as texts. */
     private static void plant(ZooKeeper client) throws Exception {
         List<String> paths = new ArrayList<>(List.of("/app", "/app/a", "/app/b", "/app/b-2", "/app/b-2/a", "/app/c"));
-        paths.addAll(List.of(LONG, LONG + "/wide", "/app/b/closed", "/app/b/~", "/app/b/~/50", "/app/b/~/50/50"));
-        IntStream.range(0, 1_500).forEach(child -> paths.add(LONG + "/wide/" + child));
-        for (int group = 0; group < 70; group++) {
-            String parent = LONG + "/" + group;
+        paths.addAll(List.of(LARGE, LARGE + "/wide", "/app/b/closed", "/app/b/~", "/app/b/~/50", "/app/b/~/50/50"));
+        IntStream.range(0, 15_000).forEach(child -> paths.add(LARGE + "/wide/" + child));
+        for (int group = 0; group < 400; group++) {
+            String parent = LARGE + "/" + group;
             paths.add(parent);
             IntStream.range(0, 100).forEach(child -> paths.add(parent + "/" + child));
         }
         for (List<Op> ops : paths.stream()
                 .map(SmallHeapTest::creation)
-                .gather(Gatherers.windowFixed(100))
+                .gather(Gatherers.windowFixed(1_000))
                 .toList()) {
             client.multi(ops);
         }
@@ -78,7 +77,7 @@ class SmallHeapTest {
         return Op.create(path, name, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
     }
 
-    /** Returns the lines of the output and then those of the errors, with the long name cut short. */
+    /** Returns the lines of the output and then those of the errors. */
     private static List<String> run(String servers, String heap, Path directory) throws Exception {
         List<String> command = new ArrayList<>(
                 JavaCommand.ofShell("-s", servers, "--connect-timeout", "60000", "--keep-going", "-c", COMMANDS));
@@ -87,8 +86,7 @@ class SmallHeapTest {
         Process shell =
                 new ProcessBuilder(command).redirectError(errors.toFile()).start();
         try (BufferedReader output = shell.inputReader(StandardCharsets.UTF_8)) {
-            List<String> lines = new ArrayList<>();
-            output.lines().forEach(line -> lines.add(line.replace(LONG, "LONG")));
+            List<String> lines = new ArrayList<>(output.lines().toList());
             lines.add("status " + shell.waitFor());
             lines.addAll(Files.readAllLines(errors));
             return lines;
