@@ -243,7 +243,8 @@ class InterruptedApplyTest {
         Path image = directory.resolve("image.json");
         String apply = closingApply(server, backup);
         relay.beforeEachWrite(() -> {
-            if (Files.exists(backup) && requests.incrementAndGet() == 1) {
+            // The first request writes the record, and the second one begins the ACLs.
+            if (Files.exists(backup) && requests.incrementAndGet() == 2) {
                 unchecked(() -> Files.copy(backup, image));
             }
             return true;
