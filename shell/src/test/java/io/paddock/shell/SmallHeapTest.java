@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @OnAServer
 @Tag("long")
 class SmallHeapTest {
-    private static final String LARGE = "/app/b/large";
+    /** Long paths fill a heap with fewer znodes. */
+    private static final String LARGE = "/app/b/" + "x".repeat(300);
 
     private static final String COMMANDS =
             "ls -R /app; tree -s /app; tree -L 3 /app; find /app -n 7; grep -l 77 /app; du /app; ls -R /missing";
@@ -57,15 +58,15 @@ class SmallHeapTest {
     private static void plant(ZooKeeper client) throws Exception {
         List<String> paths = new ArrayList<>(List.of("/app", "/app/a", "/app/b", "/app/b-2", "/app/b-2/a", "/app/c"));
         paths.addAll(List.of(LARGE, LARGE + "/wide", "/app/b/closed", "/app/b/~", "/app/b/~/50", "/app/b/~/50/50"));
-        IntStream.range(0, 15_000).forEach(child -> paths.add(LARGE + "/wide/" + child));
-        for (int group = 0; group < 400; group++) {
+        IntStream.range(0, 8_000).forEach(child -> paths.add(LARGE + "/wide/" + child));
+        for (int group = 0; group < 300; group++) {
             String parent = LARGE + "/" + group;
             paths.add(parent);
             IntStream.range(0, 100).forEach(child -> paths.add(parent + "/" + child));
         }
         for (List<Op> ops : paths.stream()
                 .map(SmallHeapTest::creation)
-                .gather(Gatherers.windowFixed(1_000))
+                .gather(Gatherers.windowFixed(500))
                 .toList()) {
             client.multi(ops);
         }
@@ -86,7 +87,7 @@ class SmallHeapTest {
         Process shell =
                 new ProcessBuilder(command).redirectError(errors.toFile()).start();
         try (BufferedReader output = shell.inputReader(StandardCharsets.UTF_8)) {
-            List<String> lines = new ArrayList<>(output.lines().toList());
+            List<String> lines = new ArrayList<>(output.lines().map(line -> line.replace(LARGE, "LARGE")).toList());
             lines.add("status " + shell.waitFor());
             lines.addAll(Files.readAllLines(errors));
             return lines;
