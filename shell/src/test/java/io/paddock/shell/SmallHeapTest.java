@@ -87,7 +87,8 @@ class SmallHeapTest {
         Process shell =
                 new ProcessBuilder(command).redirectError(errors.toFile()).start();
         try (BufferedReader output = shell.inputReader(StandardCharsets.UTF_8)) {
-            List<String> lines = new ArrayList<>(output.lines().map(line -> line.replace(LARGE, "LARGE")).toList());
+            List<String> lines = new ArrayList<>(
+                    output.lines().map(line -> line.replace(LARGE, "LARGE")).toList());
             lines.add("status " + shell.waitFor());
             lines.addAll(Files.readAllLines(errors));
             return lines;
