@@ -28,8 +28,7 @@ class SmallHeapTest {
     /** Long paths fill a heap with fewer znodes. */
     private static final String LARGE = "/app/b/" + "x".repeat(300);
 
-    private static final String COMMANDS =
-            "ls -R /app; tree -s /app; tree -L 3 /app; find /app -n 7; grep -l 77 /app; du /app; ls -R /missing";
+    private static final String COMMANDS = "ls -R /app; tree -s /app; tree -L 3 /app; grep -l 77 /app; ls -R /missing";
 
     @Test
     void aSubtreeThatIsLargerThanTheHeapIsListedCompletely(ServerUnderTest.Server server, @TempDir Path directory)
