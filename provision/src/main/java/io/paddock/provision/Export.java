@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.apache.zookeeper.ZooDefs;
 
 /**
- * Exports a subtree as a source in a stable order. Reading it back results in a copy as {@code docs/reference/copies.md}
+ * Exports a subtree as a source in a stable order. Reading it back results in a copy as {@code docs/reference/sources.md#copies}
  * defines it. Leaves out ephemerals and the owner's marker.
  */
 public final class Export {

@@ -25,7 +25,7 @@ import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * Generates trees that are hard to copy, and compares copies by the table in {@code docs/reference/copies.md}. It shares no code
+ * Generates trees that are hard to copy, and compares copies by the table in {@code docs/reference/sources.md#copies}. It shares no code
  * with the tools. A tree maps paths below its root to znodes: {@code ""} is the root, {@code "/a"} a child.
  */
 public final class AwkwardTrees {

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every way to copy a subtree keeps what {@code docs/reference/copies.md} lists, whichever tool wrote the znodes or the file.
+ * Every way to copy a subtree keeps what {@code docs/reference/sources.md#copies} lists, whichever tool wrote the znodes or the file.
  * {@code -Dpaddock.copy.trees=N} tries more trees.
  */
 final class CopyPairsTest {
