@@ -139,7 +139,7 @@ final class RunningShell implements CommandHost {
         String name = session.profileName().isEmpty() ? session.servers() : session.profileName();
         return surroundings
                 .terminal()
-                .isConfirming(session.profile().equals(Profile.NONE) ? question : "[" + name + "] " + question);
+                .isConfirming(session.profile().isNone() ? question : "[" + name + "] " + question);
     }
 
     @Override

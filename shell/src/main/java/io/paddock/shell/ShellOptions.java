@@ -184,8 +184,7 @@ final class ShellOptions {
 
     /** Under TLS, {@code --operator} needs an address and a certificate before the server can name its secret. */
     private Optional<ProfileFile.Section> localProfile(Profile selected) {
-        // In this order, because linking a record's equals takes a tenth of a short command.
-        return parsed.has("--operator") && !parsed.has("--client-configuration") && selected.equals(Profile.NONE)
+        return parsed.has("--operator") && !parsed.has("--client-configuration") && selected.isNone()
                 ? ProfileFile.ofLocalServer(environment)
                 : Optional.empty();
     }
@@ -207,7 +206,7 @@ final class ShellOptions {
 
     /** Either variable may be inherited, so neither can take precedence. */
     private void requireOneTarget(Optional<String> given, Profile profile) {
-        boolean areBothVariables = given.isPresent() && !parsed.has("-s") && !profile.equals(Profile.NONE);
+        boolean areBothVariables = given.isPresent() && !parsed.has("-s") && !profile.isNone();
         if (areBothVariables && !Profile.shareATree(profile.servers(), servers(given, profile))) {
             throw ShellFailure.usage(Profile.VARIABLE + " selects " + profile.name() + " at " + profile.servers()
                     + ", but " + SERVERS_VARIABLE + " is " + given.get() + ". Unset one of them, or add --profile "
@@ -268,7 +267,7 @@ final class ShellOptions {
     List<String> warnings(ConnectSettings settings) {
         Profile profile = settings.profile();
         List<String> warnings = new ArrayList<>();
-        if (!profile.equals(Profile.NONE) && !profile.isAt(settings.servers())) {
+        if (!profile.isNone() && !profile.isAt(settings.servers())) {
             warnings.add("Warning: " + (parsed.has("-s") ? "-s" : SERVERS_VARIABLE) + " overrides the profile "
                     + profile.name() + ", so this shell uses " + settings.servers()
                     + (profile.owns(settings.servers()) ? "" : ", without the profile's credentials"));
@@ -354,7 +353,7 @@ final class ShellOptions {
         int slash = profile.servers().indexOf('/');
         String chroot = slash < 0 ? "" : profile.servers().substring(slash);
         return given.map(servers -> servers.contains("/") ? servers : servers + chroot)
-                .orElse(profile.equals(Profile.NONE) ? DEFAULT_SERVERS : profile.servers());
+                .orElse(profile.isNone() ? DEFAULT_SERVERS : profile.servers());
     }
 
     private static Map<String, String> clientProperties(Optional<Path> configuration) {

@@ -45,6 +45,12 @@ public record Profile(
         clientProperties = Map.copyOf(clientProperties);
     }
 
+    /** Returns whether this is {@link #NONE}. Linking the record's {@code equals} would take a tenth of a short command. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isNone() {
+        return this == NONE;
+    }
+
     /** Returns whether the value of {@code --profile} names a file that consists of one profile. */
     public static boolean isFile(String name) {
         return name.endsWith(".profile");

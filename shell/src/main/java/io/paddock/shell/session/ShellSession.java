@@ -271,7 +271,7 @@ public final class ShellSession {
 
     /** Returns the variables with which another shell, in a program that this one starts, reaches the same tree. */
     public Map<String, String> variables() {
-        if (profile().equals(Profile.NONE)) {
+        if (profile().isNone()) {
             return new HashMap<>(Map.of("PADDOCK_SERVERS", servers()));
         }
         // Without the slash, that shell would add the profile's chroot.

@@ -20,7 +20,7 @@ public final class ConnectCommand implements ShellCommand {
         String servers = call.count() > 0 ? call.argument(0) : call.session().servers();
         call.session().connect(servers);
         Profile profile = call.session().profile();
-        if (!profile.equals(Profile.NONE) && !profile.owns(servers)) {
+        if (!profile.isNone() && !profile.owns(servers)) {
             call.output()
                     .remark("These are not the servers of the profile " + profile.name()
                             + ", so they do not get its credentials");
