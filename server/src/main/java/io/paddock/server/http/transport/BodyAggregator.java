@@ -53,6 +53,12 @@ final class BodyAggregator extends HttpObjectAggregator {
         context.writeAndFlush(HttpConversation.response(reply)).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }
 
+    /** Netty would read on until a request is whole, and so collect pipelined bodies while an earlier request waits. */
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        context.fireChannelReadComplete();
+    }
+
     private HttpReply refusal(HttpMessage start) {
         String limit = ownLimit(start).map(bytes -> bytes + " bytes").orElse("jute.maxbuffer allows");
         return HttpReply.error(TOO_LONG, "RequestTooLong", "the request is larger than " + limit);

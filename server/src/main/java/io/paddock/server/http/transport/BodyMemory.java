@@ -11,15 +11,19 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the memory for the bodies of requests that are arriving or being processed. Refuses a body that exceeds
- * what the others leave, and closes its connection. Short bodies always have room. Owned by the event loop of the connection.
+ * what the others leave, and closes its connection. Long bodies leave a reserve to short ones, and only tiny ones always have
+ * room, because a port has thousands of connections. Owned by the event loop of the connection.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // the connection closes in any case
 final class BodyMemory extends ChannelDuplexHandler {
 
-    /** The limit for all connections. */
+    /** The limit for all connections. Short bodies may fill as much again. */
     static final long BYTES_MAX = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 8);
 
     private static final int SHORT_BYTES = 64 << 10;
+
+    /** Enough for the data of a lock. */
+    private static final int TINY_BYTES = 1 << 10;
 
     private final AtomicLong all;
     private long own;
@@ -36,7 +40,7 @@ final class BodyMemory extends ChannelDuplexHandler {
             int bytes = part.content().readableBytes();
             own += bytes;
             long total = all.addAndGet(bytes);
-            if (own > SHORT_BYTES && total > BYTES_MAX && total > own) {
+            if (!isRefused && !hasRoom(total)) {
                 isRefused = true;
                 context.writeAndFlush(HttpConversation.response(HttpConversation.LATER))
                         .addListener(ChannelFutureListener.CLOSE);
@@ -47,6 +51,10 @@ final class BodyMemory extends ChannelDuplexHandler {
             }
         }
         context.fireChannelRead(message);
+    }
+
+    private boolean hasRoom(long total) {
+        return own <= TINY_BYTES || total == own || total <= (own <= SHORT_BYTES ? 2 * BYTES_MAX : BYTES_MAX);
     }
 
     /** The reply to a request follows after its body is no longer needed. */

@@ -53,7 +53,8 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
     private static final HttpReply MALFORMED = HttpReply.error(
             400,
             "BadArguments",
-            "the request is not valid HTTP, or has a first line of more than 4 KB or headers of more than 8 KB");
+            "the request is not valid HTTP, or has a first line of more than 4 KB or headers of more than 8 KB,"
+                    + " or more than " + FewHeaders.MAX + " headers");
 
     private static final HttpReply BADLY_ENCODED = HttpReply.error(
             400, "BadArguments", "the URL has a % without two hexadecimal digits; write a percent sign as %25");

@@ -9,6 +9,8 @@ import io.netty.channel.ChannelPipeline;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -111,7 +113,9 @@ public final class HttpListener implements AutoCloseable {
         pipeline.channel().config().setWriteBufferWaterMark(ALL_SENT);
         // Ignore received bytes, because a client could send a request byte by byte.
         pipeline.addLast(new IdleStateHandler(true, 0, idleMs, 0, TimeUnit.MILLISECONDS))
-                .addLast(new HttpServerCodec())
+                .addLast(new HttpServerCodec(new HttpDecoderConfig()
+                        .setHeadersFactory(new FewHeaders(DefaultHttpHeadersFactory.headersFactory()))
+                        .setTrailersFactory(new FewHeaders(DefaultHttpHeadersFactory.trailersFactory()))))
                 .addLast(new HttpServerKeepAliveHandler())
                 .addLast(new BodyStreamer(service, idleMs))
                 .addLast(bodies)

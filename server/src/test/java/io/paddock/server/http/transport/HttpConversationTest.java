@@ -17,6 +17,8 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Without a socket: what {@link HttpListenerTest} could not be sure to meet. */
 class HttpConversationTest {
@@ -95,10 +97,51 @@ class HttpConversationTest {
         assertThat(bodyBytes).hasValue(0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 70000, false", "1, 60000, true", "2, 2000, false", "2, 1024, true"})
+    void onlyATinyBodyAlwaysHasRoom(int limitsTaken, int bytes, boolean hasRoom) {
+        bodyBytes.set(limitsTaken * BodyMemory.BYTES_MAX);
+        Client client = new Client();
+
+        client.send("GET / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
+        client.send(Integer.toHexString(bytes) + "\r\n" + "a".repeat(bytes));
+
+        assertThat(client.isOpen()).isEqualTo(hasRoom);
+        var _ = client.close();
+        assertThat(bodyBytes).hasValue(limitsTaken * BodyMemory.BYTES_MAX);
+    }
+
+    @Test
+    void theBodyOfAPipelinedRequestIsNotReadWhileAnEarlierOneWaits() {
+        Client client = new Client();
+        int before = client.readRequests;
+
+        client.send("GET / HTTP/1.1\r\n\r\nGET / HTTP/1.1\r\nContent-Length: 4\r\n\r\nbo");
+
+        assertThat(client.readRequests).isEqualTo(before);
+        client.making.remove().run();
+        assertThat(client.readRequests).isGreaterThan(before);
+        client.send("dy");
+        assertThat(client.making).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 200", "101, 400"})
+    void aRequestHasAtMostAHundredHeaders(int count, int status) {
+        Client client = new Client();
+
+        client.send("GET / HTTP/1.1\r\n" + "a: b\r\n".repeat(count) + "\r\n");
+        client.making.forEach(Runnable::run);
+
+        assertThat(client.<ByteBuf>readOutbound().toString(StandardCharsets.US_ASCII))
+                .startsWith("HTTP/1.1 " + status);
+    }
+
     /** A client whose clock only the test advances. */
     private final class Client extends EmbeddedChannel {
         private final Queue<Runnable> making = new ArrayDeque<>();
         private boolean reads = true;
+        private int readRequests;
 
         Client() {
             freezeTime();
@@ -117,6 +160,11 @@ class HttpConversationTest {
         void pass(int ms) {
             advanceTimeBy(ms, TimeUnit.MILLISECONDS);
             runScheduledPendingTasks();
+        }
+
+        @Override
+        protected void doBeginRead() {
+            readRequests++;
         }
 
         @Override
