@@ -29,7 +29,8 @@ final class Locks {
     private Locks() {}
 
     static HttpReply read(Exchange exchange) throws Failure, IOException {
-        return WaitingRead.answer(exchange, exchange.readablePath(), Interest.CHILD_DATA, Locks::describe);
+        String path = exchange.readablePath();
+        return WaitingRead.answer(exchange, path, Interest.CHILD_DATA, Lock.relatives(path), Locks::describe);
     }
 
     private static HttpReply describe(Exchange exchange) throws Failure, IOException {

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Delays a read until its znode has changed after a zxid, and tells the client the zxid for its next read.
@@ -31,15 +32,24 @@ final class WaitingRead {
     private final Exchange exchange;
     private final String path;
     private final Interest interest;
+    private final List<String> relatives;
 
-    private WaitingRead(Exchange exchange, String path, Interest interest) {
+    private WaitingRead(Exchange exchange, String path, Interest interest, List<String> relatives) {
         this.exchange = exchange;
         this.path = path;
         this.interest = interest;
+        this.relatives = relatives;
     }
 
     /** Waits if the request asks for that, and then runs {@code read}. */
     static HttpReply answer(Exchange exchange, String path, Interest interest, Route.Handler read)
+            throws Failure, IOException {
+        return answer(exchange, path, interest, List.of(), read);
+    }
+
+    /** Does the same for a read that also shows these other znodes, as far as the access rules let the caller see them. */
+    static HttpReply answer(
+            Exchange exchange, String path, Interest interest, List<String> relatives, Route.Handler read)
             throws Failure, IOException {
         Optional<Cursor> since = ChangeStream.place(exchange, Parameter.SINCE);
         Optional<Long> waitMs = exchange.number(Parameter.WAIT, 0, Wait.MS_MAX);
@@ -47,7 +57,7 @@ final class WaitingRead {
             exchange.reject(Parameter.HISTORY, "needs the parameter since");
         }
         if (since.isPresent() || waitMs.isPresent()) {
-            new WaitingRead(exchange, path, interest).await(since.orElseGet(exchange::now), waitMs.orElse(WAIT_MS));
+            new WaitingRead(exchange, path, interest, relatives).await(since.orElseGet(exchange::now), waitMs.orElse(WAIT_MS));
         }
         String zxid = exchange.now().toString();
         try {
@@ -72,7 +82,9 @@ final class WaitingRead {
         }
         exchange.stayWithLease();
         try (Wait wait = new Wait(exchange, path, waitMs)) {
-            wait.follow(List.of(new Subject(path, interest)));
+            wait.follow(Stream.concat(Stream.of(path), relatives.stream())
+                    .map(znode -> new Subject(znode, interest))
+                    .toList());
             boolean mayWait = true;
             while (mayWait && !hasChanged(since)) {
                 mayWait = wait.await() == Wait.End.CHANGE;
@@ -83,22 +95,32 @@ final class WaitingRead {
 
     /** An error counts as a change, so that the read reports it. */
     private boolean hasChanged(Cursor since) throws Failure, IOException {
-        Reply reply = exchange.callAll(List.of(new Call.Exists(path, false))).getFirst();
-        if (isAfter(exchange.server().waiters().replacedZxid(), since)) {
-            return true;
+        List<String> znodes = Stream.concat(Stream.of(path), relatives.stream().filter(exchange::seesStatOf))
+                .toList();
+        List<Reply> replies = exchange.callAll(znodes.stream()
+                .<Call>map(znode -> new Call.Exists(znode, false))
+                .toList());
+        for (int i = 0; i < znodes.size(); i++) {
+            if (hasChanged(znodes.get(i), replies.get(i), since)) {
+                return true;
+            }
         }
+        return isAfter(exchange.server().waiters().replacedZxid(), since);
+    }
+
+    private boolean hasChanged(String znode, Reply reply, Cursor since) throws Failure, IOException {
         if (reply.error() != ErrorCode.OK) {
-            return reply.error() != ErrorCode.NO_NODE || mayHaveExisted(since);
+            return reply.error() != ErrorCode.NO_NODE || mayHaveExisted(znode, since);
         }
         ClientStat stat = reply.stat();
         return isAfter(stat.mzxid(), since)
                 || (interest != Interest.ZNODE && isAfter(stat.pzxid(), since))
-                || (interest == Interest.CHILD_DATA && stat.numChildren() > 0 && hasChildDataAfter(since));
+                || (interest == Interest.CHILD_DATA && stat.numChildren() > 0 && hasChildDataAfter(znode, since));
     }
 
     /** Returns whether a child that the caller may read, on any page, has got its data after a place. */
-    private boolean hasChildDataAfter(Cursor since) throws Failure {
-        try (SubtreeMembers members = new SubtreeMembers(exchange, Selection.children(path, ""))) {
+    private boolean hasChildDataAfter(String parent, Cursor since) throws Failure {
+        try (SubtreeMembers members = new SubtreeMembers(exchange, Selection.children(parent, ""))) {
             while (members.hasNext(Integer.MAX_VALUE)) {
                 if (members.next()
                         .stat()
@@ -118,9 +140,9 @@ final class WaitingRead {
     }
 
     /** A deleted znode leaves no trace but the pzxid of its nearest ancestor that exists. */
-    private boolean mayHaveExisted(Cursor since) {
+    private boolean mayHaveExisted(String znode, Cursor since) {
         Optional<ZnodeStat> stat = Optional.empty();
-        for (String above = path; stat.isEmpty(); ) {
+        for (String above = znode; stat.isEmpty(); ) {
             above = ZnodePath.parentOf(above);
             stat = exchange.server().permissions().stat(above);
         }

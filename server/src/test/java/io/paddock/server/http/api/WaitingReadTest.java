@@ -82,6 +82,27 @@ class WaitingReadTest {
         assertThat(next.get().statusCode()).isEqualTo(200);
     }
 
+    /** Curator and kazoo keep the holders and waiters of a semaphore in other znodes than its own. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /s          | /s/leases/_c_a-lease-0000000000
+            /s/locks    | /s/leases/_c_a-lease-0000000000
+            /s          | /s/locks/_c_a-lock-0000000000
+            /s          | /s-__lock__/a__lock__0000000000
+            """)
+    void aChangeOfASemaphoreEndsTheWaitAndIsNotMissedBetweenCalls(String lock, String znode) throws Exception {
+        write("PUT /s/leases?parents=true");
+        write("PUT /s/locks");
+        String read = "GET /locks" + root + lock + "?";
+        String request = read + LONG + "&since=" + zxidOf(server.send(read, ""));
+        CompletableFuture<HttpResponse<String>> call = waiting(ME, request);
+
+        write("PUT " + znode + "?parents=true");
+
+        assertThat(call.get().statusCode()).isEqualTo(200);
+        assertThat(server.send(request, "").statusCode()).isEqualTo(200);
+    }
+
     @Test
     void aFlagThatCameAndWentBetweenTwoCallsEndsTheWait() throws Exception {
         write("PUT ");
