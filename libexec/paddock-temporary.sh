@@ -3,16 +3,45 @@
 # directory. It has its own process group, which a signal to the caller's group does not reach.
 # shellcheck shell=bash
 
-# Whether the process $1 is still a child of $2. A parent that has ended loses its children even before it is collected.
-is_child_of() {
-  local fields parent
+# Sets parent and session for the process $1. Without /proc, the process group stands for the session.
+read_process() {
+  local fields
   if [ -r /proc/self/stat ]; then
     read -r fields 2>/dev/null <"/proc/$1/stat" || return
-    read -r _ parent _ <<<"${fields##*) }"
+    read -r _ parent _ session _ <<<"${fields##*) }"
   else
-    read -r parent <<<"$(ps -o ppid= -p "$1")"
+    fields=$(ps -o ppid= -o pgid= -p "$1") || return
+    read -r parent session <<<"$fields"
   fi
-  [ "$parent" = "$2" ]
+}
+
+# Whether the parent of the process $1 has only adopted it. A process leads its session, or has that of its real parent.
+is_orphan() {
+  local parent session own
+  read_process "$1" || return
+  own=$session
+  [ "$own" != "$1" ] && { [ -r /proc/self/stat ] || [ "$parent" = 1 ]; } && read_process "$parent" && [ "$session" != "$own" ]
+}
+
+# Sets callers to this script and its ancestors, up to the one that the server is for. An ancestor that writes to the same
+# pipe cannot be the reader of the addresses. It is a wrapper, which would wait for ever after its own caller was killed.
+find_callers() {
+  local parent session
+  callers=("$$" "$PPID")
+  parent=$PPID
+  while { [ -p /dev/stdout ] || [ -S /dev/stdout ]; } && [ "/proc/$parent/fd/1" -ef "/proc/$$/fd/1" ] && read_process "$parent"; do
+    callers+=("$parent")
+  done
+}
+
+# Whether each of the processes is still a child of the next. A parent that has ended loses its children even before it is
+# collected.
+is_line_of_descent() {
+  local parent session
+  while [ $# -gt 1 ]; do
+    read_process "$1" && [ "$parent" = "$2" ] || return
+    shift
+  done
 }
 
 # Starts the server in the directory $1, in place of this process.
@@ -53,7 +82,7 @@ keep_temporary_server() {
   become_temporary_server "$temporary_directory" >"$temporary_directory/paddock.log" 2>&1 &
   temporary_server=$!
   set +m
-  while [ -n "$is_wanted" ] && is_child_of "$self" "$$" && is_child_of "$$" "$PPID"; do
+  while [ -n "$is_wanted" ] && is_line_of_descent "$self" "${callers[@]}"; do
     if ! kill -0 "$temporary_server" 2>/dev/null; then
       printf 'The temporary server has ended. The end of its log:\n' >&2
       tail -n 20 "$temporary_directory/paddock.log" >&2
@@ -71,8 +100,12 @@ keep_temporary_server() {
 
 # Exits when the server has ended and its directory is gone.
 run_temporary_server() {
-  local keeper status=0
+  local keeper callers status=0
   [[ ${TMPDIR:-} != *[[:cntrl:]]* ]] || fail 'TMPDIR has a control character.'
+  find_callers
+  if is_orphan "${callers[${#callers[@]} - 2]}"; then
+    fail 'The process that has started the temporary server has already ended. Start it from one that stays while the server is needed.'
+  fi
   set -m
   keep_temporary_server </dev/null &
   keeper=$!

@@ -149,6 +149,31 @@ final class TemporaryServerTest {
     }
 
     @Test
+    void aKillOfTheCallerOfAWrapperLeavesNothing() throws Exception {
+        Process caller = start("bash", "-c", """
+                exec 3< <(sh -c 'paddock server --temporary; true')
+                head -n 1 <&3; read -r; kill -9 $$""");
+        assertThat(caller.inputReader(StandardCharsets.UTF_8).readLine()).contains("connectString");
+        List<ProcessHandle> servers = serversBelow(caller);
+
+        caller.getOutputStream().close();
+
+        awaitEmpty();
+        assertThat(servers).noneMatch(ProcessHandle::isAlive);
+    }
+
+    /** The command begins when its parent has been collected. */
+    @Test
+    void aStartWhoseParentHasEndedFails() throws Exception {
+        Process caller = start("bash", "-c", """
+                setsid --wait sh -c '{ while kill -0 $$ 2>/dev/null; do sleep 0.1; done
+                    exec paddock server --temporary; } &' 2>&1 | head -n 1""");
+
+        assertThat(outputOf(caller)).contains("has already ended");
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    @Test
     void aStartThatFailsNamesTheCauseAndLeavesNothing() throws Exception {
         Process command = start("bash", "-c", "PADDOCK_HEAP=Nonsense paddock server --temporary 2>&1");
 
