@@ -7,8 +7,6 @@ import io.paddock.server.request.state.ChangeWaiters.Interest;
 import io.paddock.server.request.state.ChangeWaiters.Subject;
 import io.paddock.server.request.subtree.Selection;
 import io.paddock.server.request.wire.Call;
-import io.paddock.server.request.wire.ClientStat;
-import io.paddock.server.request.wire.Reply;
 import io.paddock.server.storage.changes.Cursor;
 import io.paddock.tree.Bytes;
 import io.paddock.tree.ZnodeStat;
@@ -57,7 +55,8 @@ final class WaitingRead {
             exchange.reject(Parameter.HISTORY, "needs the parameter since");
         }
         if (since.isPresent() || waitMs.isPresent()) {
-            new WaitingRead(exchange, path, interest, relatives).await(since.orElseGet(exchange::now), waitMs.orElse(WAIT_MS));
+            new WaitingRead(exchange, path, interest, relatives)
+                    .await(since.orElseGet(exchange::now), waitMs.orElse(WAIT_MS));
         }
         String zxid = exchange.now().toString();
         try {
@@ -85,7 +84,7 @@ final class WaitingRead {
             wait.follow(Stream.concat(Stream.of(path), relatives.stream())
                     .map(znode -> new Subject(znode, interest))
                     .toList());
-            boolean mayWait = true;
+            boolean mayWait = isVisible();
             while (mayWait && !hasChanged(since)) {
                 mayWait = wait.await() == Wait.End.CHANGE;
                 exchange.takeTurn(exchange.server().threads().costly());
@@ -93,26 +92,29 @@ final class WaitingRead {
         }
     }
 
-    /** An error counts as a change, so that the read reports it. */
-    private boolean hasChanged(Cursor since) throws Failure, IOException {
-        List<String> znodes = Stream.concat(Stream.of(path), relatives.stream().filter(exchange::seesStatOf))
-                .toList();
-        List<Reply> replies = exchange.callAll(znodes.stream()
-                .<Call>map(znode -> new Call.Exists(znode, false))
-                .toList());
-        for (int i = 0; i < znodes.size(); i++) {
-            if (hasChanged(znodes.get(i), replies.get(i), since)) {
+    /** The read reports an error at once. */
+    private boolean isVisible() throws Failure {
+        ErrorCode error = exchange.callAll(List.of(new Call.Exists(path, false)))
+                .getFirst()
+                .error();
+        return error == ErrorCode.OK || error == ErrorCode.NO_NODE;
+    }
+
+    private boolean hasChanged(Cursor since) throws Failure {
+        for (String relative : relatives) {
+            if (exchange.seesStatOf(relative) && hasChanged(relative, since)) {
                 return true;
             }
         }
-        return isAfter(exchange.server().waiters().replacedZxid(), since);
+        return hasChanged(path, since) || isAfter(exchange.server().waiters().replacedZxid(), since);
     }
 
-    private boolean hasChanged(String znode, Reply reply, Cursor since) throws Failure, IOException {
-        if (reply.error() != ErrorCode.OK) {
-            return reply.error() != ErrorCode.NO_NODE || mayHaveExisted(znode, since);
+    private boolean hasChanged(String znode, Cursor since) throws Failure {
+        Optional<ZnodeStat> found = exchange.storedStat(znode);
+        if (found.isEmpty()) {
+            return mayHaveExisted(znode, since);
         }
-        ClientStat stat = reply.stat();
+        ZnodeStat stat = found.get();
         return isAfter(stat.mzxid(), since)
                 || (interest != Interest.ZNODE && isAfter(stat.pzxid(), since))
                 || (interest == Interest.CHILD_DATA && stat.numChildren() > 0 && hasChildDataAfter(znode, since));
