@@ -35,6 +35,18 @@ final class RequestCheck {
     /** The server could only guess which of two values counts. */
     private static final List<String> SINGLE = List.of("Authorization", "Content-Type", "Host");
 
+    /** Every operation accepts these headers, and most requests have no others. */
+    private static final Set<String> USUAL = Set.of(
+            "host",
+            "authorization",
+            "content-length",
+            "content-type",
+            "user-agent",
+            "accept",
+            "accept-encoding",
+            "connection",
+            "paddock-lease");
+
     private static final List<Parameter> HEADERS = Arrays.stream(Parameter.values())
             .filter(parameter -> parameter.place() == Place.HEADER)
             .toList();
@@ -60,8 +72,13 @@ final class RequestCheck {
     static void check(ApiOperation operation, HttpRequest request) throws Failure {
         RequestCheck check = new RequestCheck(operation, request);
         check.query();
-        check.headersOfOperations();
-        check.standardHeaders();
+        if (!USUAL.containsAll(request.headers().keySet())
+                || !request.repeated().headers().isEmpty()) {
+            check.headersOfOperations();
+            check.standardHeaders();
+        } else if (request.headers().containsKey("paddock-lease")) {
+            value(Parameter.LEASE, request.header("paddock-lease"));
+        }
         check.body();
         check.acceptedTypes();
     }
@@ -164,8 +181,9 @@ final class RequestCheck {
         String type = MediaTypes.typeOf(request.header("content-type"));
         if (operation.body().equals(ApiOperation.Body.NONE)) {
             // Clients of JSON APIs send an empty object if they have nothing to send.
-            if (!NO_BODY.matcher(new String(request.body(), StandardCharsets.UTF_8).strip())
-                    .matches()) {
+            if (request.body().length > 0
+                    && !NO_BODY.matcher(new String(request.body(), StandardCharsets.UTF_8).strip())
+                            .matches()) {
                 throw Failure.badRequest("this operation takes no body");
             }
         } else if (operation.body().type().equals(ApiNames.JSON)
@@ -178,7 +196,9 @@ final class RequestCheck {
 
     private void acceptedTypes() throws Failure {
         Set<String> types = operation.replies().content().keySet();
-        if (!types.isEmpty() && types.stream().allMatch(type -> MediaTypes.excludes(request, type))) {
+        if (request.headers().containsKey("accept")
+                && !types.isEmpty()
+                && types.stream().allMatch(type -> MediaTypes.excludes(request, type))) {
             throw Failure.badRequest("Accept excludes every type of the reply: " + String.join(", ", types))
                     .withStatus(NOT_ACCEPTABLE);
         }

@@ -1,6 +1,7 @@
 package io.paddock.server.http.api;
 
 import io.paddock.server.http.api.ApiOperation.Replies;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -363,17 +364,18 @@ final class Routes {
 
     /** Returns the operation of a request. */
     Route find(String method, String path) throws Failure {
-        List<Route> here = byResource.getOrDefault(resourceOf(path), List.of()).stream()
-                .filter(route -> route.operation().isAt(path))
-                .toList();
-        if (here.isEmpty()) {
-            throw new Failure(404, "NoOperation", "there is no such operation; " + DOCUMENT + " lists them");
-        }
         String wanted = method.equals("HEAD") ? "GET" : method;
-        return here.stream()
-                .filter(route -> route.operation().method().equals(wanted))
-                .findFirst()
-                .orElseThrow(() -> Failure.wrongMethod(
-                        here.stream().map(route -> route.operation().method()).toList()));
+        List<String> others = new ArrayList<>();
+        for (Route route : byResource.getOrDefault(resourceOf(path), List.of())) {
+            if (route.operation().isAt(path)) {
+                if (route.operation().method().equals(wanted)) {
+                    return route;
+                }
+                others.add(route.operation().method());
+            }
+        }
+        throw others.isEmpty()
+                ? new Failure(404, "NoOperation", "there is no such operation; " + DOCUMENT + " lists them")
+                : Failure.wrongMethod(others);
     }
 }

@@ -28,6 +28,9 @@ public final class HostNames {
     private final Supplier<List<String>> own;
     private final boolean servesAllPrograms;
 
+    /** The last {@code Host} that was an IP address. Most requests repeat it, and it needs no second look. */
+    private volatile String lastAddress = "";
+
     private HostNames(Supplier<List<String>> own, boolean servesAllPrograms) {
         this.own = own;
         this.servesAllPrograms = servesAllPrograms;
@@ -49,7 +52,14 @@ public final class HostNames {
 
     /** Returns the name under which a request has reached this server, unless that name is accepted. */
     Optional<String> unknownNameIn(HttpRequest request) {
+        if (request.header("host").equals(lastAddress)
+                && request.header("origin").isEmpty()) {
+            return Optional.empty();
+        }
         String host = withoutPort(request.header("host"));
+        if (ADDRESS.matcher(host).matches()) {
+            lastAddress = request.header("host");
+        }
         if (!accepts(request, host)) {
             return Optional.of(host);
         }

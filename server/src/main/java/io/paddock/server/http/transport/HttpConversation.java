@@ -6,7 +6,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -19,7 +18,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
-import java.util.Date;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -109,7 +107,6 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
             sender.accept(BADLY_ENCODED);
             return;
         }
-        ReplyForm form = ReplyForm.of(request);
         CompletableFuture<Void> done = new CompletableFuture<>();
         answered = done;
         bodyBytes = whole.body().length;
@@ -117,9 +114,13 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
             service.answer(whole, reply -> {
                 done.complete(null);
                 if (reply.stream().isPresent()) {
+                    ReplyForm form = ReplyForm.of(request);
                     context.executor().execute(() -> HttpStream.begin(context, reply, form));
                 } else {
-                    sender.accept(form.located(reply));
+                    sender.accept(
+                            reply.headers().containsKey("location")
+                                    ? ReplyForm.of(request).located(reply)
+                                    : reply);
                 }
             });
         } catch (RejectedExecutionException stopping) {
@@ -167,6 +168,9 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
 
     /** Some clients send UTF-8 without percent-encoding it. Netty has made a character of each of those bytes. */
     private static String escaped(String uri) {
+        if (ByteBufUtil.utf8Bytes(uri) == uri.length()) {
+            return uri;
+        }
         return NOT_ASCII
                 .matcher(uri)
                 .replaceAll(one -> "%" + Integer.toHexString(one.group().charAt(0)));
@@ -223,10 +227,9 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
         return response;
     }
 
-    @SuppressWarnings("JavaUtilDate") // Netty's formatter takes no other type
     static void setHeaders(HttpResponse response, HttpReply reply) {
         reply.headers().forEach((name, value) -> response.headers().set(name, value));
-        response.headers().set(HttpHeaderNames.DATE, DateFormatter.format(new Date()));
+        response.headers().set(HttpHeaderNames.DATE, DateHeader.now());
     }
 
     @Override

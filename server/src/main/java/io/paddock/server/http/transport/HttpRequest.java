@@ -2,6 +2,7 @@ package io.paddock.server.http.transport;
 
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +80,9 @@ public record HttpRequest(
      * @param names the most specific one first
      */
     public OptionalDouble weight(String header, String... names) {
+        if (!headers.containsKey(header)) {
+            return OptionalDouble.empty();
+        }
         String[] items = header(header).split(",", -1);
         for (String name : names) {
             for (String item : items) {
@@ -93,7 +97,7 @@ public record HttpRequest(
 
     /** Returns whether the request shows that it has passed a proxy. */
     public boolean isProxied() {
-        return ReplyForm.PROXY_HEADERS.stream().anyMatch(headers::containsKey);
+        return !Collections.disjoint(headers.keySet(), ReplyForm.PROXY_HEADERS);
     }
 
     /** Returns whether a browser states that a page of another site has caused this request. */

@@ -27,13 +27,10 @@ record ReplyForm(int depth, boolean isProxied, boolean takesChunks, boolean isHe
     static ReplyForm of(FullHttpRequest request) {
         // With its default settings, nginx adds no header, but sends HTTP/1.0.
         boolean isOld = request.protocolVersion().equals(HttpVersion.HTTP_1_0);
-        long slashes = new QueryStringDecoder(request.uri())
-                .rawPath()
-                .chars()
-                .filter(letter -> letter == '/')
-                .count();
+        String path = new QueryStringDecoder(request.uri()).rawPath();
+        int slashes = path.length() - path.replace("/", "").length();
         return new ReplyForm(
-                (int) Math.max(0, slashes - 1),
+                Math.max(0, slashes - 1),
                 isOld || PROXY_HEADERS.stream().anyMatch(request.headers()::contains),
                 !isOld,
                 request.method().equals(HttpMethod.HEAD));
