@@ -1,6 +1,7 @@
 package io.paddock.server.http.api;
 
 import io.paddock.server.process.OptionalWork;
+import io.paddock.server.request.read.ZnodePermissions;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,13 +34,15 @@ public final class RequestThreads implements Executor, AutoCloseable {
     private final Turns shortWrites = new Turns(SHORT_MAX, SHORT_OF_CALLER_MAX);
 
     /**
-     * Lets Java start more carrier threads than costly requests can occupy. Java preempts no virtual thread that computes or
+     * Lets Java start more carrier threads than costly requests and the loads of short writes can occupy.
+     * Java preempts no virtual thread that computes or
      * reads the disk. Without a free carrier, a request that is next in line for the publish lock could not take it, and
      * would delay the apply thread. Call this before the process has its first virtual thread.
      */
     public static void reserveCarriers() {
-        int carriers =
-                Math.max(COSTLY_MAX + SPARE_CARRIERS, Runtime.getRuntime().availableProcessors());
+        int carriers = Math.max(
+                COSTLY_MAX + ZnodePermissions.LOADS_MAX + SPARE_CARRIERS,
+                Runtime.getRuntime().availableProcessors());
         System.getProperties().putIfAbsent(CARRIERS, Integer.toString(carriers));
     }
 

@@ -15,11 +15,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /** Finds out what the ACL of a znode and the access rules permit a client, without a session. Thread-safe; may wait for the disk. */
 public final class ZnodePermissions {
 
+    /** A virtual thread keeps its carrier while it reads the disk, but not while it waits for one of these loads. */
+    public static final int LOADS_MAX = 8;
+
+    private final Semaphore loads = new Semaphore(LOADS_MAX, true);
     private final PublishedState state;
     private final AccessControl rules;
 
@@ -56,10 +61,19 @@ public final class ZnodePermissions {
     private Znode read(StateStore store, String path) {
         Optional<Znode> found = find(path, () -> Optional.of(store.view()));
         while (found.isEmpty()) {
-            StateStore.Loaded loaded = store.load(Set.of(new ColdKey(ColdKey.Part.ZNODE, path)));
+            StateStore.Loaded loaded = load(store, path);
             found = find(path, () -> store.view(loaded));
         }
         return found.get();
+    }
+
+    private StateStore.Loaded load(StateStore store, String path) {
+        loads.acquireUninterruptibly();
+        try {
+            return store.load(Set.of(new ColdKey(ColdKey.Part.ZNODE, path)));
+        } finally {
+            loads.release();
+        }
     }
 
     /** Returns nothing if the znode was not loaded or is out of date. */
