@@ -2,6 +2,7 @@ package io.paddock.server;
 
 import io.paddock.raft.FatalHandler;
 import io.paddock.server.launch.LaunchMain;
+import io.paddock.server.migration.warmup.ApiWarmUp;
 import io.paddock.server.migration.warmup.EnsembleWarmUp;
 import io.paddock.server.request.wire.RequestWarmUp;
 import java.io.IOException;
@@ -15,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * {@code ClassLoadingMain FOLDER} uses the classes of the launcher, a leader and a follower, so that Java can archive them
+ * {@code ClassLoadingMain FOLDER} uses the classes of the launcher, a leader, a follower and the HTTP API,
+ * so that Java can archive them
  * when it exits. Each missing class would delay every start, or the first clients. With {@code --profile} after the
  * folder, it repeats ordinary requests until Java has profiled their methods.
  */
@@ -38,6 +40,11 @@ public final class ClassLoadingMain {
         FutureTask<Optional<IOException>> trial = new FutureTask<>(() -> {
             Files.writeString(Path.of(config), "clientPort=2181\ndataDir=" + folder);
             var _ = new Main(new String[] {config});
+            ApiWarmUp.run(
+                            Path.of(folder + "-api"),
+                            new PaddockStarter(fatal),
+                            arguments.length > 1 ? PROFILE_TIME : Duration.ZERO)
+                    .ifPresent(failure -> System.err.println("an HTTP request failed: " + failure));
             return EnsembleWarmUp.run(folder, SERVERS, new PaddockStarter(fatal), port -> {
                 RequestWarmUp.run(port);
                 if (arguments.length > 1) {

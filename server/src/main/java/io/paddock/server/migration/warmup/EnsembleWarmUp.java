@@ -95,12 +95,12 @@ public final class EnsembleWarmUp {
         return lines.toString();
     }
 
-    private static ServerConfig configure(Path folder, int id, String members) throws IOException, ConfigException {
+    static ServerConfig configure(Path folder, int id, String lines) throws IOException, ConfigException {
         Path data = Files.createDirectory(folder.resolve("server-" + id));
         Files.writeString(data.resolve("myid"), id + "\n");
         Path file = Files.writeString(
                 data.resolve("zoo.cfg"),
-                "clientPort=0\nclientPortAddress=127.0.0.1\ninitLimit=10\nsyncLimit=5\n" + members);
+                "clientPort=0\nclientPortAddress=127.0.0.1\ninitLimit=10\nsyncLimit=5\n" + lines);
         Properties settings = new Properties();
         settings.setProperty("zookeeper.dataDir", data.toString());
         return ConfigLoader.load(new String[] {file.toString()}, settings).config();
