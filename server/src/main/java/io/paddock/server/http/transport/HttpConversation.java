@@ -232,6 +232,11 @@ final class HttpConversation extends SimpleChannelInboundHandler<FullHttpRequest
         response.headers().set(HttpHeaderNames.DATE, DateHeader.now());
     }
 
+    /** Runs a task on any thread once the current request has its answer, or at once if there is none. */
+    void afterAnswer(Runnable task) {
+        answered.thenRun(task);
+    }
+
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         bodies.keep(bodyBytes, answered);

@@ -23,6 +23,7 @@ import io.paddock.server.process.UnavailablePortException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A port that serves HTTP. Not thread-safe. */
@@ -60,6 +61,8 @@ public final class HttpListener implements AutoCloseable {
         ChannelGroup connections = new DefaultChannelGroup(loops.first(), true);
         AtomicLong unsentBytes = new AtomicLong();
         AtomicLong bodyBytes = new AtomicLong();
+        // Requests that outlive their connections keep those places, or resets could queue them without a limit.
+        AtomicInteger abandoned = new AtomicInteger();
         ChannelFuture bound = new ServerBootstrap()
                 .group(loops.first())
                 .channel(EventLoops.serverChannel())
@@ -69,7 +72,7 @@ public final class HttpListener implements AutoCloseable {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel accepted) {
-                        if (!makesRoom(connections, service.limits().connectionsMax(), sockets)) {
+                        if (!makesRoom(connections, service.limits().connectionsMax() - abandoned.get(), sockets)) {
                             var _ = accepted.close();
                             return;
                         }
@@ -77,6 +80,11 @@ public final class HttpListener implements AutoCloseable {
                         connections.add(accepted);
                         port.handlers(accepted).forEach(accepted.pipeline()::addLast);
                         prepare(accepted.pipeline(), idleMs, service, new BodyMemory(bodyBytes), unsentBytes);
+                        HttpConversation requests = accepted.pipeline().get(HttpConversation.class);
+                        accepted.closeFuture().addListener(closed -> {
+                            abandoned.incrementAndGet();
+                            requests.afterAnswer(abandoned::decrementAndGet);
+                        });
                         String conversation = accepted.pipeline().lastContext().name();
                         accepted.pipeline()
                                 .addBefore(

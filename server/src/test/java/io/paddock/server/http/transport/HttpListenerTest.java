@@ -15,9 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -168,6 +173,51 @@ class HttpListenerTest {
             for (Socket other : others) {
                 other.close();
             }
+        }
+    }
+
+    @Test
+    void aRequestWhoseConnectionWasResetKeepsItsPlaceUntilItIsAnswered() throws Exception {
+        OneAtATime service = new OneAtATime();
+        try (HttpListener single = HttpListener.open(port(0), loops, 0, service, sockets)) {
+            Asked first;
+            try (Socket hurried = connect(single)) {
+                first = service.askedBy(hurried);
+                hurried.setSoLinger(true, 0);
+            }
+            first.request().departure().get(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            try (Socket refused = connect(single)) {
+                assertThat(refused.getInputStream().read()).isEqualTo(-1);
+            }
+
+            first.then().accept(HttpReply.text(200, "text/plain", "late"));
+
+            try (Socket next = connect(single)) {
+                service.askedBy(next).then().accept(HttpReply.text(200, "text/plain", "again"));
+                assertThat(next.getInputStream().read()).isEqualTo('H');
+            }
+        }
+    }
+
+    private record Asked(HttpRequest request, Consumer<HttpReply> then) {}
+
+    /** Has one connection, and leaves the answers to the test. */
+    private static final class OneAtATime implements HttpService {
+        private final BlockingQueue<Asked> asked = new LinkedBlockingQueue<>();
+
+        @Override
+        public Limits limits() {
+            return new Limits(1, 100);
+        }
+
+        @Override
+        public void answer(HttpRequest request, Consumer<HttpReply> then) {
+            asked.add(new Asked(request, then));
+        }
+
+        Asked askedBy(Socket client) throws IOException, InterruptedException {
+            client.getOutputStream().write("GET /a HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            return Objects.requireNonNull(asked.poll(WAIT_TIMEOUT_MS, TimeUnit.MILLISECONDS), "no request has arrived");
         }
     }
 
