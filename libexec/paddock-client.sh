@@ -72,7 +72,8 @@ shell_command() {
   if [ -t 0 ] && is_shell_cache_due; then (start_training --background shell) || true; fi
   # Start-up counts for scripts: the quick compiler alone, the small collector, classes from an archive.
   DEFAULT_OPTIONS=("-XX:TieredStopAtLevel=$COMPILER_LEVEL" -XX:+UseSerialGC -Xlog:disable -Xlog:all=off)
-  DEFAULT_OPTIONS+=("${CACHE_OPTIONS[@]}")
+  # What survives one collection is mostly a tree that lives until the end, so the collector copies it only once.
+  DEFAULT_OPTIONS+=(-XX:MaxTenuringThreshold=0 "${CACHE_OPTIONS[@]}")
   split_options "$@"
   choose_options
   # shellcheck disable=SC2034 # The caller runs it.
