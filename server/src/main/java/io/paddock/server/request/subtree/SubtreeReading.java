@@ -4,6 +4,7 @@ import io.paddock.store.FrozenTree;
 import io.paddock.store.StoreException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A subtree as of one zxid, which a client reads page by page. The root comes first, each parent comes before its
@@ -20,6 +21,7 @@ public final class SubtreeReading implements AutoCloseable {
     private final Keeper keeper;
     private final FrozenTree tree;
     private final Walk walk;
+    private final Pace pace;
 
     private String placeOfLastPage = "";
     private volatile long heldChars;
@@ -37,10 +39,11 @@ public final class SubtreeReading implements AutoCloseable {
         void release(SubtreeReading reading);
     }
 
-    SubtreeReading(Keeper keeper, FrozenTree tree, Walk walk) {
+    SubtreeReading(Keeper keeper, FrozenTree tree, Walk walk, Pace pace) {
         this.keeper = keeper;
         this.tree = tree;
         this.walk = walk;
+        this.pace = pace;
         this.heldChars = walk.heldChars();
     }
 
@@ -73,8 +76,11 @@ public final class SubtreeReading implements AutoCloseable {
     List<Member> nextAndStayOpen(int bytesMax) throws ReadingException {
         requireOpen();
         try {
+            long beginNanos = System.nanoTime();
             List<Member> page = read(bytesMax);
+            long restNanos = pace.restNanosAfter(System.nanoTime() - beginNanos);
             keeper.used(this);
+            LockSupport.parkNanos(restNanos);
             return page;
         } catch (StoreException failed) {
             requireOpen();

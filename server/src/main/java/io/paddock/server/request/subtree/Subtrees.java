@@ -101,7 +101,8 @@ public final class Subtrees {
         SubtreeReading reading = new SubtreeReading(
                 new Keeper(source, identities, access),
                 source.tree(),
-                new Walk(source.tree(), selection, identities, access));
+                new Walk(source.tree(), selection, identities, access),
+                new Pace(state::zxid));
         long now = nanoTime.getAsLong();
         synchronized (this) {
             open.put(reading, new Open(reading, new Client(identities, session), now, now));
