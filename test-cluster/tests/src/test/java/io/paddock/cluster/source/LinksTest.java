@@ -54,7 +54,7 @@ final class LinksTest {
     private static List<Path> files(String names) throws IOException {
         try (Stream<Path> files = Files.walk(ROOT)) {
             List<Path> found = files.filter(file -> file.toString().matches(names))
-                    .filter(file -> !file.toString().matches(".*/(target|\\.git|node_modules|data)/.*"))
+                    .filter(file -> !file.toString().matches(".*/(target|\\.git|node_modules|(?<!docs/)data)/.*"))
                     .toList();
             assertThat(found).isNotEmpty();
             return found;
