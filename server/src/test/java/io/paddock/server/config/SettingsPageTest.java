@@ -29,7 +29,7 @@ class SettingsPageTest {
     private static final String INTRODUCTION = """
             # Settings
 
-            Settings are lines `name=value` in `zoo.cfg`. [The sample](../../conf/zoo_sample.cfg) shows them by subject, and [Production](../deploy/ensemble.md) helps you choose. [The glossary](../start/concepts.md#glossary) explains the terms. Each setting can also be a Java system property, with `zookeeper.` in front unless it begins with `paddock.`: `SERVER_JVMFLAGS="-Dzookeeper.maxCnxns=1000"`. A line in the file wins.
+            Settings are lines `name=value` in `zoo.cfg`. [The sample](../../conf/zoo_sample.cfg) shows them by subject, and [Run an ensemble](../deploy/ensemble.md) helps you choose. [The glossary](../start/concepts.md#glossary) explains the terms. Each setting can also be a Java system property, with `zookeeper.` in front unless it begins with `paddock.`: `SERVER_JVMFLAGS="-Dzookeeper.maxCnxns=1000"`. A line in the file wins.
 
             At its start, a server logs unknown settings and those without effect. If a value is invalid and ZooKeeper would start with it, the server warns and names the value that it uses. It exits at other invalid values, at an unknown name that begins with `paddock.`, or if a restriction of access would have no effect, and names the file, line and setting. [Install and run](../deploy/install.md#environment-variables) lists the environment variables. This page is generated from the table by which the server reads its settings.
 
