@@ -230,7 +230,9 @@ class WaitingReadTest {
             ProcessBuilder builder = new ProcessBuilder("bash", "-c", recipe.group(1))
                     .directory(work.toFile())
                     .redirectErrorStream(true);
-            builder.environment().put("API", "http://127.0.0.1:" + own.port() + "/v1");
+            String api = "http://127.0.0.1:" + own.port() + "/v1";
+            // The first address fails, so the loop has to move on.
+            builder.environment().put("APIS", api + "/wrong " + api);
             Process loop = builder.start();
             try (BufferedReader printed = loop.inputReader(StandardCharsets.UTF_8)) {
                 assertThat(printed.lines().anyMatch(line -> line.contains("NoNode")))
