@@ -442,7 +442,8 @@ public final class Planner {
             } else if (scope.identities().isEmpty()) {
                 throw SourceNode.failure(
                         desired.where(),
-                        "the ACL uses the scheme auth, but this session has no digest identity (--auth)");
+                        "the ACL uses the scheme auth, but this session has no digest identity (--auth);"
+                                + " name any other identity in full, as in x509:CN=shop:cdrwa");
             } else {
                 for (Id identity : scope.identities()) {
                     resolved.add(new ACL(entry.getPerms(), identity));

@@ -153,8 +153,10 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         String key = new ClientX509Util().getSslKeystoreLocationProperty();
         String store = settings.clientConfig().getProperty(key);
         String reason = store == null
-                ? "requires a client certificate; name a key store with " + key + " in --client-configuration"
-                : "does not accept the client's certificate in " + key + "=" + store;
+                ? "requires a client certificate; name a key store with " + key
+                        + " in --client-configuration, or set 'certificate' in your profile"
+                : "does not accept the client's certificate in " + key + "=" + store
+                        + " ('certificate' in a profile)";
         return new ServerDiagnosis(reason, Encryption.TLS, true);
     }
 
@@ -166,8 +168,8 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         if (hasCause(e, CertPathBuilderException.class)) {
             reason = store == null
                     ? "presents a certificate that Java does not trust; name a trust store with " + key
-                            + " in --client-configuration"
-                    : "presents a certificate that " + key + "=" + store + " does not trust";
+                            + " in --client-configuration, or set 'ca' in your profile"
+                    : "presents a certificate that " + key + "=" + store + " ('ca' in a profile) does not trust";
         } else if (hasCause(e, CertificateException.class)) {
             reason = "presents an invalid certificate (" + e.getMessage() + ")";
         } else if (String.valueOf(e.getMessage()).contains("certificate")) {

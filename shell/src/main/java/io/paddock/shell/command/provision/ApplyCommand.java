@@ -20,7 +20,7 @@ public final class ApplyCommand implements ShellCommand {
         return PlanWriter.options(SourcePlan.options(
                         Syntax.named("apply", "Changes a subtree to match a source. Writes only the differences.")))
                 .flag("only print the plan", "--dry-run")
-                .value("text", "the revision to record (default: a digest of the source)", "--revision")
+                .value("text", "the revision to record (default: a digest of the public values)", "--revision")
                 .example("apply /app/conf/prod.yaml", "a source that declares its root and profile")
                 .example("apply config.yaml --root /app", "asks first, keeps a rollback file")
                 .example("apply base.yaml --overlay prod.yaml --root /app --prune", "also removes znodes")
