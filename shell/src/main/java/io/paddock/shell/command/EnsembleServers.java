@@ -1,42 +1,85 @@
 package io.paddock.shell.command;
 
 import io.paddock.shell.session.OtherSession;
+import io.paddock.shell.session.ShellSession;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 
 /** Finds the servers in the connect string and in the configuration of the ensemble. */
 public final class EnsembleServers {
+    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d+){3}|[0:]+:1");
+
     private EnsembleServers() {}
+
+    /** @param isComplete whether the servers are known to be all members of the ensemble */
+    public record Found(List<ServerReport> servers, boolean isComplete) {}
 
     /** Returns the status of each server, and prints a remark about members that cannot be asked. */
     public static List<ServerReport> ask(Invocation call) throws InterruptedException {
+        return find(call).servers();
+    }
+
+    /** Does the same, for a command that makes a statement about all members. */
+    public static Found find(Invocation call) throws InterruptedException {
         Set<InetSocketAddress> named = new LinkedHashSet<>(call.session().addresses());
         List<ServerReport> servers = new ArrayList<>();
         named.forEach(address -> servers.add(ServerReport.ask(call.session(), address)));
-        if (servers.stream().anyMatch(ServerReport::isServing)) {
-            MemberAddresses members = MemberAddresses.of(
-                    configuration(call, servers),
-                    List.copyOf(named),
-                    call.session().usesTls());
-            if (!members.hiddenHosts().isEmpty()) {
-                members = members.with(reported(call), List.copyOf(named));
-            }
-            members.known().forEach(address -> servers.add(ServerReport.ask(call.session(), address)));
-            remarkOnHidden(call, members.hiddenHosts(), named.size());
+        if (servers.stream().noneMatch(ServerReport::isServing)) {
+            return new Found(List.copyOf(servers), false);
         }
-        return List.copyOf(servers);
+        Optional<String> configuration = configuration(call, servers);
+        MemberAddresses members = MemberAddresses.of(
+                configuration.orElse(""), List.copyOf(named), call.session().usesTls());
+        if (!members.hiddenHosts().isEmpty()) {
+            members = members.with(reported(call), List.copyOf(named));
+        }
+        members.known().forEach(address -> servers.add(ServerReport.ask(call.session(), address)));
+        remarkOnHidden(call, members.hiddenHosts(), named.size());
+        return new Found(
+                List.copyOf(servers),
+                configuration.isPresent() && members.hiddenHosts().size() <= named.size());
     }
 
-    private static String configuration(Invocation call, List<ServerReport> servers) throws InterruptedException {
+    /**
+     * Returns a connect string for applications, without a chroot. A shell on a server's machine names only that server,
+     * often by its loopback address, so all members take its place. Any other name may be a proxy's, and stays.
+     */
+    public static String forApplications(Invocation call, OtherSession server)
+            throws KeeperException, InterruptedException {
+        List<InetSocketAddress> named = call.session().addresses();
+        List<String> members = MemberAddresses.all(
+                        configurationOf(server.zooKeeper()),
+                        named.getFirst().getPort(),
+                        call.session().usesTls())
+                .stream()
+                .map(ShellSession::name)
+                .toList();
+        boolean areMembers = named.stream()
+                .allMatch(address -> LOOPBACK.matcher(address.getHostString()).matches()
+                        || members.contains(ShellSession.name(address)));
+        return areMembers && members.size() > 1
+                ? String.join(",", members)
+                : call.session().servers().replaceFirst("/.*", "");
+    }
+
+    private static String configurationOf(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
+        return new String(zooKeeper.getConfig(false, new Stat()), StandardCharsets.UTF_8);
+    }
+
+    private static Optional<String> configuration(Invocation call, List<ServerReport> servers)
+            throws InterruptedException {
         try {
-            return new String(call.zooKeeper().getConfig(false, new Stat()), StandardCharsets.UTF_8);
+            return Optional.of(configurationOf(call.zooKeeper()));
         } catch (KeeperException.NoNodeException e) {
             // A user who names several servers probably names all.
             if (servers.size() == 1 && !servers.get(0).isStandalone()) {
@@ -45,10 +88,12 @@ public final class EnsembleServers {
                                 "This server belongs to an ensemble and does not publish its members, like ZooKeeper 3.4."
                                         + " Name all servers: -s HOST:PORT,HOST:PORT,...");
             }
-            return "";
+            return Optional.empty();
         } catch (KeeperException e) {
-            call.output().remark("The other members of the ensemble cannot be found: " + e.getMessage());
-            return "";
+            call.output()
+                    .remark("The other members of the ensemble cannot be found: " + e.getMessage()
+                            + ". Log in as an operator, or name all servers: -s HOST:PORT,HOST:PORT,...");
+            return Optional.empty();
         }
     }
 

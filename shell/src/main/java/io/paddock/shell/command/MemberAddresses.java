@@ -58,6 +58,19 @@ public record MemberAddresses(List<InetSocketAddress> known, List<String> hidden
         return new MemberAddresses(known, List.of());
     }
 
+    /** Returns the address of every member. A member whose line has no client port gets {@code port}. */
+    static List<InetSocketAddress> all(String configuration, int port, boolean isTls) {
+        return configuration
+                .lines()
+                .map(line -> MEMBER.matcher(line.strip()))
+                .filter(Matcher::matches)
+                .map(member -> clientAddresses(member, isTls).stream()
+                        .findFirst()
+                        .orElseGet(() -> address(member.group("host"), port)))
+                .distinct()
+                .toList();
+    }
+
     /** Returns the client addresses in a line, beginning with the kind that the session uses. */
     private static List<InetSocketAddress> clientAddresses(Matcher member, boolean isTls) {
         List<InetSocketAddress> addresses = new ArrayList<>();

@@ -4,6 +4,7 @@ import io.paddock.clients.TenantRequest;
 import io.paddock.clients.TenantRow;
 import io.paddock.provision.file.SecretSource;
 import io.paddock.provision.text.Json;
+import io.paddock.shell.command.EnsembleServers;
 import io.paddock.shell.command.Invocation;
 import io.paddock.shell.command.ShellCommand;
 import io.paddock.shell.command.Syntax;
@@ -157,6 +158,7 @@ public final class TenantCommand implements ShellCommand {
         String root = action.equals("add")
                 ? call.value("--root").orElse("/" + name)
                 : report.find(name).map(TenantRow::root).orElse("");
+        String servers = EnsembleServers.forApplications(call, server);
         try {
             send(call, server, request(call, action).withPassword(password));
         } catch (KeeperException | ShellFailure failure) {
@@ -165,7 +167,6 @@ public final class TenantCommand implements ShellCommand {
             }
             throw failure;
         }
-        String servers = call.session().servers().replaceFirst("/.*", "");
         String login = call.value("--subject")
                 .map(subject -> "x509:" + subject)
                 .or(() -> call.value("--sasl").map(user -> "sasl:" + user))

@@ -49,14 +49,15 @@ public final class UpgradeCommand implements ShellCommand {
         if (isFinalizing && !call.argument(0).equals(FINALIZE)) {
             throw call.usage("Only '" + FINALIZE + "' may follow, not '" + call.argument(0) + "'");
         }
-        List<Formats> all = formats(call, EnsembleServers.ask(call));
+        EnsembleServers.Found found = EnsembleServers.find(call);
+        List<Formats> all = formats(call, found.servers());
         if (isFinalizing) {
             all = finalizeUpgrade(call, all);
         }
         print(call, all);
         int written = all.stream().mapToInt(Formats::written).min().orElse(0);
         int known = all.stream().mapToInt(Formats::known).min().orElse(0);
-        if (written > 0 && known > written) {
+        if (found.isComplete() && written > 0 && known > written) {
             call.output()
                     .remark("All servers support format " + known
                             + ". 'upgrade finalize' switches the ensemble to it; until then you can return to"

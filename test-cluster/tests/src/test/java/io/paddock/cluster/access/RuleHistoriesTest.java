@@ -167,6 +167,11 @@ final class RuleHistoriesTest {
         assertThat(new EmbeddedShell(ensemble.connectString(), "super:password")
                         .run(status -> status != 0, "tenant", "add", "ann"))
                 .contains("upgrade finalize");
+        assertThat(new EmbeddedShell(ensemble.server(1).connectString(), "stranger:password").run("upgrade"))
+                .contains("cannot be found")
+                .doesNotContain("All servers");
+        assertThat(new EmbeddedShell(ensemble.connectString(), "super:password").run("upgrade"))
+                .contains("All servers support");
         shell("upgrade", "finalize");
         awaitFile();
     }

@@ -54,6 +54,12 @@ final class SecureEnsembleTest {
     }
 
     @Test
+    void aTenantThatIsAddedOnAHostGetsAllServers() throws Exception {
+        assertThat(host(1).run(SHELL + "--operator tenant add web --subject CN=web"))
+                .contains("connect   zk1.example:2281,zk2.example:2281,zk3.example:2281/web\n");
+    }
+
+    @Test
     void theHttpPortsAcceptTheCertificatesOfClients() throws Exception {
         assertThat(desk().run(as("operator") + "https://zk1.example:8080/")).contains("<title>Paddock");
         assertThat(desk().run(as("operator") + "https://zk1.example:8080/v1/znodes/shop/greeting"))
