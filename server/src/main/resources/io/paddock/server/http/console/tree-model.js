@@ -140,9 +140,11 @@ export class TreeModel extends EventTarget {
   async refresh(rows, signal) {
     const firstRows = new Map(rows.filter(row => row.isOpen).map(row => [row, undefined]));
     rows.filter(row => row.kind === 'znode' && row.parent).toReversed().forEach(row => firstRows.set(row.parent, row));
+    const afterGaps = rows.filter((row, index) => row.kind === 'znode' && rows[index - 1]?.kind === 'gap' && rows[index - 1].parent === row.parent);
+    const starts = [...firstRows, ...afterGaps.map(row => [row.parent, row])];
     const state = () => [...firstRows.keys()].flatMap(parent => [parent, ...parent.children]).map(({name, after, stat}) => `${name ?? after}/${stat?.numChildren}/${stat?.czxid}`).join();
     const before = state();
-    await Promise.all([...firstRows].map(([parent, first]) => this.refreshFrom(parent, first, signal)));
+    await Promise.all(starts.map(([parent, first]) => this.refreshFrom(parent, first, signal)));
     // Drawing the same again could replace a row in the middle of a click.
     if (state() !== before) {
       this.changed();
@@ -158,7 +160,7 @@ export class TreeModel extends EventTarget {
       this.remove(parent.path);
     } else if (page.stat && begin >= 0 && parent.isOpen && !parent.children.some(child => child.loading)) {
       parent.stat = page.stat;
-      replaceRows(parent, begin, page);
+      replaceRows(parent, begin, untilGap(parent, begin, page));
     }
   }
 }
@@ -183,6 +185,14 @@ function replaceGap(gap, after, page) {
     ...(after === gap.after ? [] : [newGap(parent, gap.after)]),
     ...loaded,
     ...(page.next !== null && isInGap(page.next) ? [newGap(parent, page.next)] : []));
+}
+
+/** Ends a page at the next gap between loaded children. Filling that gap would push the rows after it out of view. */
+function untilGap(parent, begin, page) {
+  const gap = parent.children.slice(begin, -1).find(child => child.kind === 'gap');
+  return gap && (page.next === null || compareNames(page.next, gap.after) > 0)
+    ? {children: page.children.filter(child => compareNames(child.name, gap.after) <= 0), next: gap.after}
+    : page;
 }
 
 /** Puts a page of children in the place of the rows that it covers, from an index on. Known children stay open. */

@@ -565,6 +565,11 @@ final class WebConsoleTest {
 
         browser.go("#/znodes/many/child-700");
         browser.find(".row[aria-selected=true]", "child-700");
+        // A refresh renews the rows on both sides of the gap, and leaves the gap alone.
+        for (String name : List.of("child-198a", "child-702a")) {
+            create("/many/" + name, "");
+            browser.find(".row", name);
+        }
         browser.find(".row", "Show more");
         browser.run("document.querySelector('.tree').focus()");
         browser.press(Keys.ARROW_DOWN);
