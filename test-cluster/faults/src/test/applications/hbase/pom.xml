@@ -9,7 +9,7 @@
     <dependency>
       <groupId>org.apache.hbase</groupId>
       <artifactId>hbase-server</artifactId>
-      <version>2.6.4-hadoop3</version>
+      <version>2.6.5-hadoop3</version>
     </dependency>
   </dependencies>
   <build>
