@@ -557,7 +557,7 @@ public final class Admission implements PeerGuard, AutoCloseable {
             } finally {
                 unrecordedStarts.decrementAndGet();
             }
-            calls.ifPresent(open -> open.probes().hasStarted(peer));
+            calls.ifPresent(open -> open.probes().hasChanged(peer));
             wakeups.release();
         }
         return hasRecorded(peer, incarnation);
@@ -570,6 +570,20 @@ public final class Admission implements PeerGuard, AutoCloseable {
     /** Stores a mark from the status of a peer, with the next step. Does not block. */
     public void recordMark(int peer, long mark) {
         heardMarks.merge(peer, mark, Math::max);
+    }
+
+    /**
+     * Takes the highest number that a peer has seen of this server from its status. A serving server probes no peer that it
+     * trusts, so it has no other way to learn that a voter has confirmed a later start. Does not block.
+     */
+    public void noteSeenBy(int peer, long lastSeen) {
+        AdmissionState now = state;
+        if (now.record().counters().isBefore(lastSeen)
+                && now.trusted().contains(peer)
+                && now.record().membership().hasVoter(peer)) {
+            calls.ifPresent(open -> open.probes().hasChanged(peer));
+            wakeups.release();
+        }
     }
 
     /** Raises the marks with the next step. Does not block. */

@@ -57,7 +57,8 @@ final class Contacts {
         Set<Integer> known = locate(step, own, facts.settings());
         Set<Integer> wanted = new TreeSet<>(known);
         long lastedMs = facts.nowMs() - sinceMs;
-        if (own.isServing() || (phase == Phase.MEMBER && own.hasServed() && lastedMs < ELECTION_MS)) {
+        boolean isCalm = own.isServing() || (phase == Phase.MEMBER && own.hasServed() && lastedMs < ELECTION_MS);
+        if (isCalm && !knowsOfLaterStart(step, replies)) {
             wanted.removeIf(peer -> isSettled(step.state(), peer, replies) && !missing.contains(peer));
         }
         long waitingMs = lastedMs < HURRY_MS ? SHORT_PAUSE_MS : LONG_PAUSE_MS;
@@ -78,6 +79,14 @@ final class Contacts {
                 }
             });
         }
+    }
+
+    /** Such a server needs all answers, because it restarts once the others serve without it. See {@link Disputes}. */
+    private static boolean knowsOfLaterStart(Step step, Map<Integer, ProbeReply> replies) {
+        RollbackCounters counters = step.state().record().counters();
+        return replies.entrySet().stream()
+                .anyMatch(reply -> !step.foreign().contains(reply.getKey())
+                        && counters.isBefore(reply.getValue().lastSeen()));
     }
 
     /** Without a leader, a voter that has missed a membership change can learn of the new voters only from them. */

@@ -23,11 +23,24 @@ record Disputes(ServerRecord record, Survey survey) {
      */
     Optional<Integer> witnessOfLoss() {
         ServerReport own = survey.own();
-        long highest = record.counters().highest();
         return accusers().stream()
                 .filter(peer -> !own.hasServed()
-                        || (!own.isServing() && survey.peers().get(peer).lastSeen() > highest))
+                        || (record.counters().isBefore(survey.peers().get(peer).lastSeen())
+                                && (!own.isServing() || canRestartFor(peer))))
                 .findFirst();
+    }
+
+    /**
+     * Returns whether this serving server can restart for a peer that has confirmed a later start of it. That peer rejects
+     * its Raft requests, so the two could not elect a leader. The voters that serve with it must be a quorum without it:
+     * they continue the service, and are the witnesses of its recovery. The peer must be one of them, because an observer
+     * must not stop a voter, and a peer that does not serve may have writes for which it must be fenced.
+     */
+    private boolean canRestartFor(int peer) {
+        Quorum quorum = survey.own().membership().quorum();
+        Set<Integer> others = survey.witnesses();
+        others.removeIf(other -> !quorum.voters().contains(other) || !servesWith(survey.report(other)));
+        return others.contains(peer) && quorum.isMetBy(others);
     }
 
     /**

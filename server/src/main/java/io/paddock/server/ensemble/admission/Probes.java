@@ -49,8 +49,8 @@ final class Probes {
         return results;
     }
 
-    /** A peer has announced a start, so its last answer is out of date. */
-    synchronized void hasStarted(int id) {
+    /** A peer has announced a start, or has confirmed a later one of this server, so its last answer is out of date. */
+    synchronized void hasChanged(int id) {
         peers.computeIfAbsent(id, unknown -> new Peer()).isUrgent = true;
     }
 

@@ -48,6 +48,11 @@ public record RollbackCounters(
         return announced.values().stream().reduce(incarnation, Math::max);
     }
 
+    /** Returns whether a number that a peer has seen of this server belongs to a later start than this one. */
+    boolean isBefore(long lastSeen) {
+        return highest() < lastSeen;
+    }
+
     /** Returns the counters of the next start. The clock keeps the incarnation growing if the disk is lost. */
     public RollbackCounters restarted(long nowMs) {
         return new RollbackCounters(Math.max(highest() + 1, nowMs), announcedToAll, announced, seen, starts);

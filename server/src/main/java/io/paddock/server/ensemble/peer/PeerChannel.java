@@ -350,6 +350,7 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                     }
                     Optional.ofNullable(status.marks().get(settings.serverId()))
                             .ifPresent(mark -> admission.recordMark(server, mark));
+                    status.answer().ifPresent(answer -> admission.noteSeenBy(server, answer.lastSeen()));
                     return status;
                 });
     }

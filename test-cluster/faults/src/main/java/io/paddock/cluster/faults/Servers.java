@@ -139,7 +139,7 @@ public final class Servers implements AutoCloseable {
         }
     }
 
-    private static List<Endpoint> endpointsOf(LocalEnsemble ensemble) {
+    static List<Endpoint> endpointsOf(LocalEnsemble ensemble) {
         List<Endpoint> endpoints = new ArrayList<>();
         for (ServerProcess server : ensemble.servers()) {
             endpoints.add(new Endpoint(
