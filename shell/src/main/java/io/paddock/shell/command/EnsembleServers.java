@@ -21,7 +21,7 @@ public final class EnsembleServers {
 
     private EnsembleServers() {}
 
-    /** @param isComplete whether the servers are known to be all members of the ensemble */
+    /** The servers that were asked, and whether they are known to be all members of the ensemble. */
     public record Found(List<ServerReport> servers, boolean isComplete) {}
 
     /** Returns the status of each server, and prints a remark about members that cannot be asked. */
@@ -57,13 +57,14 @@ public final class EnsembleServers {
     public static String forApplications(Invocation call, OtherSession server)
             throws KeeperException, InterruptedException {
         List<InetSocketAddress> named = call.session().addresses();
-        List<String> members = MemberAddresses.all(
-                        configurationOf(server.zooKeeper()),
-                        named.getFirst().getPort(),
-                        call.session().usesTls())
-                .stream()
-                .map(ShellSession::name)
-                .toList();
+        List<String> members =
+                MemberAddresses.all(
+                                configurationOf(server.zooKeeper()),
+                                named.getFirst().getPort(),
+                                call.session().usesTls())
+                        .stream()
+                        .map(ShellSession::name)
+                        .toList();
         boolean areMembers = named.stream()
                 .allMatch(address -> LOOPBACK.matcher(address.getHostString()).matches()
                         || members.contains(ShellSession.name(address)));

@@ -155,8 +155,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         String reason = store == null
                 ? "requires a client certificate; name a key store with " + key
                         + " in --client-configuration, or set 'certificate' in your profile"
-                : "does not accept the client's certificate in " + key + "=" + store
-                        + " ('certificate' in a profile)";
+                : "does not accept the client's certificate in " + key + "=" + store + " ('certificate' in a profile)";
         return new ServerDiagnosis(reason, Encryption.TLS, true);
     }
 

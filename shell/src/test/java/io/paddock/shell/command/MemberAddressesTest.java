@@ -31,7 +31,8 @@ class MemberAddressesTest {
 
     @Test
     void applicationsGetEveryMemberWithThePortOfTheirKind() {
-        String lines = "server.1=zk1:2888:3888:participant;0.0.0.0:2181;2281\nserver.2=zk2:2888:3888:observer\nversion=0";
+        String lines =
+                "server.1=zk1:2888:3888:participant;0.0.0.0:2181;2281\nserver.2=zk2:2888:3888:observer\nversion=0";
 
         assertThat(MemberAddresses.all(lines, 2199, true)).containsExactly(address("zk1", 2281), address("zk2", 2199));
         assertThat(MemberAddresses.all(lines, 2199, false)).containsExactly(address("zk1", 2181), address("zk2", 2199));
