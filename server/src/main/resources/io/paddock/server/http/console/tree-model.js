@@ -213,8 +213,9 @@ function replaceRows(parent, begin, {children, next}) {
 
 /** Returns a text that is less than a name, but greater than nearly all names before it. */
 function justBefore(name) {
-  const last = name.charCodeAt(name.length - 1);
-  return `${name.slice(0, -1)}${String.fromCharCode(last - 1)}\uffff`;
+  // A slash precedes the digit 0, but the server takes only names.
+  const previous = String.fromCharCode(name.charCodeAt(name.length - 1) - 1).replace('/', '.');
+  return `${name.slice(0, -1)}${previous}\uffff`;
 }
 
 function newNode(path, parent, depth, {stat = undefined, error = undefined} = {}) {
