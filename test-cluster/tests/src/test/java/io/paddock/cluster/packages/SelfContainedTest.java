@@ -204,7 +204,7 @@ final class SelfContainedTest {
     void corruptCachesOnlyMakeAStartSlower() throws Exception {
         Path copy = directory.resolve("copy");
         succeed(List.of("cp", "-a", home.toString(), copy.toString()));
-        assertThat(new Installation(copy).corruptCaches()).isEqualTo(4);
+        assertThat(new Installation(copy).corruptCaches()).isEqualTo(5);
 
         String output = run(copy, "\"$home\"/bin/start-server.sh --daemon zoo.cfg; " + shell("create /a"));
 
