@@ -31,3 +31,5 @@ unpack() {
 unpack tools "$(dpkg --print-architecture)" bookworm busybox qemu-user-static
 # Debian 12 has no Java 25.
 unpack arm64 arm64 trixie openjdk-25-jre-headless libc6 libgcc-s1 libstdc++6 zlib1g
+# Programs look for their loader in /lib, which Debian 13 leaves to a link.
+ln -s -f -n usr/lib "$folder/arm64/lib"
