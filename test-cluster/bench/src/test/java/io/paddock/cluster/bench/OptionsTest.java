@@ -134,7 +134,7 @@ final class OptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         --nonsense                         | Unknown option: '--nonsense'
         w16                                | Unmatched argument at index 0: 'w16'
         --rounds                           | Missing required parameter for option '--rounds' (N)
