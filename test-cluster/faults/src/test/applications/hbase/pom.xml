@@ -9,7 +9,18 @@
     <dependency>
       <groupId>org.apache.hbase</groupId>
       <artifactId>hbase-server</artifactId>
-      <version>2.6.5-hadoop3</version>
+      <version>2.6.4-hadoop3</version>
+    </dependency>
+    <!-- HBase's own version of these calls a method that Java 25 does not support. -->
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-common</artifactId>
+      <version>3.4.3</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.hadoop</groupId>
+      <artifactId>hadoop-auth</artifactId>
+      <version>3.4.3</version>
     </dependency>
   </dependencies>
   <build>
