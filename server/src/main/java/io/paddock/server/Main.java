@@ -20,6 +20,7 @@ import io.paddock.server.process.LaunchNote;
 import io.paddock.server.process.Launcher;
 import io.paddock.server.process.LogQueue;
 import io.paddock.server.process.NameCache;
+import io.paddock.server.process.OldGarbage;
 import io.paddock.server.process.OptionalWork;
 import io.paddock.server.process.Printable;
 import io.paddock.server.process.PrintableLog;
@@ -108,6 +109,7 @@ public final class Main {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(begun.get()), "shutdown"));
         Main main = new Main(arguments);
         begun.set(Optional.of(main));
+        OldGarbage.startCollecting();
         main.run(arguments);
     }
 
