@@ -56,21 +56,21 @@ public final class EnsembleServers {
      */
     public static String forApplications(Invocation call, OtherSession server)
             throws KeeperException, InterruptedException {
-        List<InetSocketAddress> named = call.session().addresses();
-        List<String> members =
-                MemberAddresses.all(
-                                configurationOf(server.zooKeeper()),
-                                named.getFirst().getPort(),
-                                call.session().usesTls())
-                        .stream()
-                        .map(ShellSession::name)
-                        .toList();
-        boolean areMembers = named.stream()
-                .allMatch(address -> LOOPBACK.matcher(address.getHostString()).matches()
-                        || members.contains(ShellSession.name(address)));
-        return areMembers && members.size() > 1
-                ? String.join(",", members)
-                : call.session().servers().replaceFirst("/.*", "");
+        String named = call.session().servers().replaceFirst("/.*", "");
+        InetSocketAddress first = call.session().addresses().getFirst();
+        String configuration;
+        try {
+            configuration = configurationOf(server.zooKeeper());
+        } catch (KeeperException.NoAuthException hiddenByAcl) {
+            return named;
+        }
+        boolean isTls = call.session().usesTls();
+        List<String> members = MemberAddresses.all(configuration, first.getPort(), isTls).stream()
+                .map(ShellSession::name)
+                .toList();
+        boolean isOneMember = !named.contains(",")
+                && (LOOPBACK.matcher(first.getHostString()).matches() || members.contains(ShellSession.name(first)));
+        return isOneMember && members.size() > 1 ? String.join(",", members) : named;
     }
 
     private static String configurationOf(ZooKeeper zooKeeper) throws KeeperException, InterruptedException {
@@ -93,7 +93,7 @@ public final class EnsembleServers {
         } catch (KeeperException e) {
             call.output()
                     .remark("The other members of the ensemble cannot be found: " + e.getMessage()
-                            + ". Log in as an operator, or name all servers: -s HOST:PORT,HOST:PORT,...");
+                            + ". Log in, or add --operator on a server's machine");
             return Optional.empty();
         }
     }

@@ -8,6 +8,7 @@ import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -58,30 +59,30 @@ public record MemberAddresses(List<InetSocketAddress> known, List<String> hidden
         return new MemberAddresses(known, List.of());
     }
 
-    /** Returns the address of every member. A member whose line has no client port gets {@code port}. */
+    /** Returns the address of every member. A member whose line has no client port of this kind gets {@code port}. */
     static List<InetSocketAddress> all(String configuration, int port, boolean isTls) {
         return configuration
                 .lines()
                 .map(line -> MEMBER.matcher(line.strip()))
                 .filter(Matcher::matches)
-                .map(member -> clientAddresses(member, isTls).stream()
-                        .findFirst()
-                        .orElseGet(() -> address(member.group("host"), port)))
+                .map(member -> clientAddress(member, isTls).orElseGet(() -> address(member.group("host"), port)))
                 .distinct()
                 .toList();
     }
 
     /** Returns the client addresses in a line, beginning with the kind that the session uses. */
     private static List<InetSocketAddress> clientAddresses(Matcher member, boolean isTls) {
-        List<InetSocketAddress> addresses = new ArrayList<>();
-        for (String kind : isTls ? List.of("secure", "plain") : List.of("plain", "secure")) {
-            if (member.group(kind) != null) {
-                String host = member.group(kind + "Host");
-                boolean isAnyHost = host == null || ANY_HOST.matcher(host).matches();
-                addresses.add(address(isAnyHost ? member.group("host") : host, Integer.parseInt(member.group(kind))));
-            }
-        }
-        return addresses;
+        return Stream.of(isTls, !isTls)
+                .flatMap(kind -> clientAddress(member, kind).stream())
+                .toList();
+    }
+
+    private static Optional<InetSocketAddress> clientAddress(Matcher member, boolean isTls) {
+        String kind = isTls ? "secure" : "plain";
+        String host = member.group(kind + "Host");
+        boolean isAnyHost = host == null || ANY_HOST.matcher(host).matches();
+        return Optional.ofNullable(member.group(kind))
+                .map(port -> address(isAnyHost ? member.group("host") : host, Integer.parseInt(port)));
     }
 
     /**

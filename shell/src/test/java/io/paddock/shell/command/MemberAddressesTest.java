@@ -36,6 +36,8 @@ class MemberAddressesTest {
 
         assertThat(MemberAddresses.all(lines, 2199, true)).containsExactly(address("zk1", 2281), address("zk2", 2199));
         assertThat(MemberAddresses.all(lines, 2199, false)).containsExactly(address("zk1", 2181), address("zk2", 2199));
+        assertThat(MemberAddresses.all("server.1=zk1:2888:3888;2181", 2281, true))
+                .containsExactly(address("zk1", 2281));
     }
 
     @Test

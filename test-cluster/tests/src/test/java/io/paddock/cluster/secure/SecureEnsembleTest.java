@@ -60,6 +60,18 @@ final class SecureEnsembleTest {
     }
 
     @Test
+    void anAclThatHidesTheMembersDoesNotPreventANewTenant() throws Exception {
+        String setAcl = SHELL + "--operator setAcl /zookeeper/config ";
+        host(1).run(setAcl + "x509:CN=nobody:r");
+        try {
+            assertThat(desk().run(OPERATOR + "tenant add blog --subject CN=blog"))
+                    .contains(":2281/blog\n");
+        } finally {
+            host(1).run(setAcl + "world:anyone:r");
+        }
+    }
+
+    @Test
     void theHttpPortsAcceptTheCertificatesOfClients() throws Exception {
         assertThat(desk().run(as("operator") + "https://zk1.example:8080/")).contains("<title>Paddock");
         assertThat(desk().run(as("operator") + "https://zk1.example:8080/v1/znodes/shop/greeting"))
