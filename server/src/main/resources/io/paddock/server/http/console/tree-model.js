@@ -131,7 +131,7 @@ export class TreeModel extends EventTarget {
   remove(path) {
     const node = this.rows.find(row => row.path === path);
     if (node?.parent) {
-      node.parent.children = node.parent.children.filter(child => child !== node);
+      node.parent.children = withSingleGaps(node.parent.children.filter(child => child !== node));
       this.changed();
     }
   }
@@ -201,14 +201,19 @@ function replaceRows(parent, begin, {children, next}) {
   const end = next === null ? -1 : rest.findIndex(child => child.kind !== 'gap' && compareNames(child.name, next) > 0);
   const known = new Map(rest.map(child => [child.name, child]));
   const gap = rest.find(child => child.after === next) ?? newGap(parent, next);
-  parent.children = [
+  parent.children = withSingleGaps([
     ...parent.children.slice(0, begin),
     ...children.map(child => (known.has(child.name)
       ? Object.assign(known.get(child.name), {stat: child.stat})
       : newNode(childOf(parent.path, child.name), parent, parent.depth + 1, child))),
     ...(next !== null && (end <= 0 || rest[end - 1].kind === 'gap' || !known.has(next)) ? [gap] : []),
     ...(end < 0 ? [] : rest.slice(end)),
-  ];
+  ]);
+}
+
+/** Merges the gaps between which no child is left. The first one then stands for all of them. */
+function withSingleGaps(children) {
+  return children.filter((child, index) => child.kind !== 'gap' || children[index - 1]?.kind !== 'gap');
 }
 
 /** Returns a text that is less than a name, but greater than nearly all names before it. */
