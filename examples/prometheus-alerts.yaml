@@ -79,4 +79,4 @@ groups:
         annotations:
           summary: "{{ $value }} requests wait on {{ $labels.instance }}"
           action: Check the leader's disk (fsynctime) and load. Find out which clients write most with the command "cons".
-          docs: docs/reference/metrics.md
+          docs: docs/recover/troubleshooting.md#load

@@ -128,7 +128,7 @@ final class HealthCheck {
                         "This server reaches " + voting.size() + " of "
                                 + quorum.voters().size() + " voting servers, itself included, and writes need " + needed
                                 + ".",
-                        "Start the missing servers, or repair the network. If they are lost for good, see docs/recover/servers.md.")
+                        "Start the missing servers, or repair the network. If they are lost for good, see docs/recover/servers.md#a-majority-is-gone.")
                 : ofEnsemble(
                         Severity.CRITICAL,
                         "no-leader",

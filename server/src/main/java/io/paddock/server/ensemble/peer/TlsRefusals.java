@@ -32,7 +32,7 @@ final class TlsRefusals {
             loggedNanos = nowNanos;
             LOG.warn(
                     "the TLS handshake of the server at {} failed: {}"
-                            + "; check the certificates, and see docs/secure/setup.md#secure-the-connections-between-servers",
+                            + "; check the certificates, and see docs/secure/setup.md#the-files-of-a-server",
                     address,
                     Printable.of(reason));
         }

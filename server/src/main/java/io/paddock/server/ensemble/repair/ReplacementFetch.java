@@ -153,7 +153,7 @@ final class ReplacementFetch {
             warnedNanos = System.nanoTime();
             LOG.error(
                     "no server can replace the corrupt store of this one yet: {}. If the stores of all servers are corrupt,"
-                            + " restore a backup; see docs/recover/servers.md"
+                            + " restore a backup; see docs/recover/servers.md#all-stores-are-corrupt"
                             + ". Otherwise start those servers, or free disk space",
                     obstacles.entrySet().stream()
                             .map(obstacle -> "server " + obstacle.getKey() + ": " + obstacle.getValue())

@@ -240,7 +240,7 @@ public final class OperatorCommands implements HttpService, AutoCloseable {
         }
         String reason = SystemErrors.explain(cause);
         LOG.warn(
-                "the admin command {} failed: {} (see docs/zookeeper/scripts.md#statuses-and-limits)",
+                "the admin command {} failed: {}; correct the cause, and repeat the command",
                 command.text(),
                 AuditLine.excerpt(reason));
         LOG.debug("the cause was", cause);

@@ -163,7 +163,7 @@ public final class PeerSasl implements PeerAuthentication {
         if (refusals.size() < REFUSALS_LOGGED_MAX && refusals.add(peer.getHostAddress() + " " + cause)) {
             LOG.warn(
                     "refused the server at {}: {}"
-                            + "; check the JAAS file of that server, and see docs/secure/setup.md#secure-the-connections-between-servers",
+                            + "; check the JAAS file of that server, and see docs/secure/setup.md#require-sasl-between-servers",
                     peer.getHostAddress(),
                     cause);
         }
