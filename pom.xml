@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.paddock</groupId>
   <artifactId>paddock</artifactId>
-  <version>0.8.0-SNAPSHOT</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Paddock</name>
   <description>A coordination service that speaks ZooKeeper's client protocol and keeps its promises on Raft.</description>
