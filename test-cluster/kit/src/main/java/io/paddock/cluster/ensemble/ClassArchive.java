@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A class data sharing archive, which halves the processor time of a server's start. It is created once for each class
- * path. Its name contains a hash of the JVM version and of the jars' paths, sizes and modification times, so a changed
- * build gets a new archive. While one process creates it, others wait. Without an archive, servers only start more
- * slowly. Guarded by its own lock.
+ * Java's AOT cache of linked classes, which halves the processor time of a server's start. It is created once for each
+ * class path. Its name contains a hash of the JVM version and of the jars' paths, sizes and modification times, so a
+ * changed build gets a new archive. While one process creates it, others wait. Without an archive, servers only start
+ * more slowly. Guarded by its own lock.
  */
 final class ClassArchive {
     private static final System.Logger LOG = System.getLogger(ClassArchive.class.getName());
@@ -62,7 +62,7 @@ final class ClassArchive {
     private static List<String> optionsFor(Path archive) {
         // The JVM checks the archive again and ignores one that does not match. The options suppress its messages about
         // that.
-        return List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off");
+        return List.of("-XX:AOTCache=" + archive, "-Xlog:cds*=off", "-Xlog:aot*=off");
     }
 
     private Optional<Path> find() {
@@ -70,7 +70,7 @@ final class ClassArchive {
             return Optional.empty();
         }
         try {
-            Path archive = folder.toAbsolutePath().resolve(name + "-" + key() + ".jsa");
+            Path archive = folder.toAbsolutePath().resolve(name + "-" + key() + ".aot");
             if (!Files.exists(archive)) {
                 makeUnlessMade(archive);
             }
@@ -114,7 +114,7 @@ final class ClassArchive {
 
     /** A process that still uses a deleted archive keeps it until it exits. */
     private void deleteEarlierOnes() throws IOException {
-        try (var files = Files.newDirectoryStream(folder, name + "-*.jsa*")) {
+        try (var files = Files.newDirectoryStream(folder, name + "-*.*")) {
             for (Path file : files) {
                 Files.deleteIfExists(file);
             }

@@ -31,7 +31,7 @@ final class ClassRecording {
         try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings)) {
             ensemble.servers().forEach(server -> server.install(release));
             ServerProcess recorded = ensemble.server(1);
-            recorded.startWithoutArchive(List.of("-XX:ArchiveClassesAtExit=" + archive));
+            recorded.startWithoutArchive(recordingOptions(archive));
             ensemble.server(2).startWithoutArchive(List.of());
             ensemble.awaitServing();
             serve(recorded);
@@ -40,6 +40,11 @@ final class ClassRecording {
             }
             recorded.stop(WRITE_TIMEOUT);
         }
+    }
+
+    /** The machine code of adapters would fit only this CPU, and other machines may share the folder. */
+    private static List<String> recordingOptions(Path archive) {
+        return List.of("-XX:AOTCacheOutput=" + archive, "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
     }
 
     /** Makes the other server the leader, so that each server has loaded the classes of both roles. */

@@ -29,7 +29,6 @@ public record EnsembleSettings(
     /** Most servers run for seconds only, so a quick start and checked thread rules matter more than optimised code. */
     private static final List<String> QUICK_START = List.of(
             "-ea:io.paddock.server...",
-            "-Xshare:auto",
             "-XX:TieredStopAtLevel=1",
             "-XX:CompileThresholdScaling=5",
             "-XX:+UseSerialGC",

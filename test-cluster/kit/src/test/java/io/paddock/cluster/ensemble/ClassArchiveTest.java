@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class ClassArchiveTest {
-    private static final String PREFIX = "-XX:SharedArchiveFile=";
+    private static final String PREFIX = "-XX:AOTCache=";
 
     private final AtomicInteger recordings = new AtomicInteger();
 
