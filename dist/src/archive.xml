@@ -18,6 +18,7 @@
         <include>raft/README.md</include>
         <include>raft/ratis-upstream/README.md</include>
         <include>test-cluster/README.md</include>
+        <include>test-cluster/bench/README.md</include>
         <include>test-cluster/compare/README.md</include>
         <include>test-cluster/tests/README.md</include>
         <include>conf/**</include>
