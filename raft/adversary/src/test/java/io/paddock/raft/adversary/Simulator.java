@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.condition.OS;
 
 /** Runs {@link Adversary} for the tests. */
 final class Simulator {
@@ -22,6 +23,9 @@ final class Simulator {
 
     /** Far longer than the runs of one JVM take on a busy machine. */
     private static final int HANG_MINUTES = 40;
+
+    /** The last CPU of a thread, among the fields after its name in {@code /proc}. */
+    private static final int PROCESSOR_FIELD = 36;
 
     private Simulator() {}
 
@@ -63,13 +67,14 @@ final class Simulator {
         options.addAll(List.of("-Xms1g", "-XX:InitialCodeCacheSize=48m"));
         // Simulated threads end early, so their main loops would stay in the interpreter.
         options.add("-XX:Tier3BackEdgeThreshold=2000");
+        // Java's collections and pools depend on this number, and so would the run of a seed.
+        options.add("-XX:ActiveProcessorCount=2");
         options.addAll(properties);
         List<String> all = new ArrayList<>(List.of(directory.toString()));
         all.addAll(arguments);
-        Process process = new ProcessBuilder(
-                        Launcher.command(directory, RaftWeaving.class, Adversary.class, options, all))
-                .redirectErrorStream(true)
-                .start();
+        List<String> command = new ArrayList<>(onOneCpu());
+        command.addAll(Launcher.command(directory, RaftWeaving.class, Adversary.class, options, all));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         // A simulation that hangs must not look like a search without violations.
         CompletableFuture.delayedExecutor(HANG_MINUTES, TimeUnit.MINUTES).execute(process::destroyForcibly);
         List<String> lines = new ArrayList<>();
@@ -82,6 +87,19 @@ final class Simulator {
         } finally {
             process.destroyForcibly().waitFor(1, TimeUnit.MINUTES);
         }
+    }
+
+    /**
+     * Returns the words that keep a command on the CPU of this thread. Only one simulated thread runs at a time, and
+     * handing its turn to another CPU costs more than staying.
+     */
+    private static List<String> onOneCpu() throws IOException {
+        if (!OS.LINUX.isCurrentOs()) {
+            return List.of();
+        }
+        String stat = Files.readString(Path.of("/proc/thread-self/stat"));
+        String[] afterName = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+        return List.of("taskset", "-c", afterName[PROCESSOR_FIELD]);
     }
 
     record Output(List<String> lines, int status) {
