@@ -62,6 +62,14 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
      * installation folder.
      */
     public static Path unpack(Path folder) throws IOException, InterruptedException {
+        Path archive = currentArchive();
+        run(folder, "tar", "-xzf", archive.toString());
+        String name = archive.getFileName().toString();
+        return folder.resolve(name.substring(0, name.length() - ".tar.gz".length()));
+    }
+
+    /** Returns the release archive of the current build. */
+    public static Path currentArchive() throws IOException {
         Path target = checkout().resolve("dist").resolve("target");
         List<Path> archives = List.of();
         if (Files.isDirectory(target)) {
@@ -74,9 +82,7 @@ public record ReleasedBuild(String name, String classPath, List<String> jvmArgum
             throw new IllegalStateException("expected one archive in " + target + " but found " + archives
                     + "; 'mvn package -DskipTests -pl dist -am' makes it");
         }
-        run(folder, "tar", "-xzf", archives.get(0).toString());
-        String name = archives.get(0).getFileName().toString();
-        return folder.resolve(name.substring(0, name.length() - ".tar.gz".length()));
+        return archives.get(0);
     }
 
     /** Returns the server of an installation, which has the native libraries in a folder. */

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.ReleasedBuild;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,14 +26,38 @@ import java.util.stream.Stream;
 public record Installation(Path home) {
     private static final Duration TRAINING = Duration.ofMinutes(5);
 
-    /** Unpacks the archive of the current build into {@code folder}, and trains its caches, so that starts are quick. */
+    /** Unpacks the archive of the current build into {@code folder}, with trained caches, so that starts are quick. */
     public static Installation unpackInto(Path folder) throws IOException, InterruptedException {
-        Installation installation = new Installation(ReleasedBuild.unpack(folder));
-        ChildCommand.Result result =
-                ChildCommand.run(installation.command("bin/start-server.sh", "--prepare"), TRAINING);
+        Path trained = trainedOnce();
+        succeed(List.of("cp", "-a", trained.toString(), folder.toString()));
+        return new Installation(folder.resolve(trained.getFileName()));
+    }
+
+    /** A training costs more than most tests, so all JVMs share one for each archive. Returns its installation. */
+    private static synchronized Path trainedOnce() throws IOException, InterruptedException {
+        Path archive = ReleasedBuild.currentArchive();
+        Path folder = Path.of("target", "trained").toAbsolutePath();
+        Path home = folder.resolve(archive.getFileName().toString().replace(".tar.gz", ""));
+        Path stamp = folder.resolve(
+                "for-" + Files.getLastModifiedTime(archive).toMillis() + "-" + System.getProperty("java.vm.version"));
+        try (FileChannel channel = FileChannel.open(
+                        folder.resolveSibling("trained.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock _ = channel.lock()) {
+            if (!Files.exists(stamp)) {
+                succeed(List.of("rm", "-rf", folder.toString()));
+                ReleasedBuild.unpack(Files.createDirectory(folder));
+                assertThat(succeed(new Installation(home).command("bin/start-server.sh", "--prepare")))
+                        .doesNotContain("Warning:");
+                Files.createFile(stamp);
+            }
+        }
+        return home;
+    }
+
+    private static String succeed(List<String> command) throws IOException, InterruptedException {
+        ChildCommand.Result result = ChildCommand.run(command, TRAINING);
         assertThat(result.status()).as(result.output()).isZero();
-        assertThat(result.output()).doesNotContain("Warning:");
-        return installation;
+        return result.output();
     }
 
     /** Returns the directory that {@code test-cluster/programs/machines.sh} fills. */
