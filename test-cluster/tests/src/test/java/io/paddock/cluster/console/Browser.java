@@ -49,6 +49,10 @@ final class Browser implements AutoCloseable {
                         "--disable-background-networking",
                         "--disable-component-update",
                         "--disable-sync",
+                        // Otherwise each page that a test loads starts a process.
+                        "--process-per-site",
+                        "--disable-site-isolation-trials",
+                        "--disable-features=SpareRendererForSitePerProcess",
                         "--disable-dev-shm-usage",
                         "--host-resolver-rules=MAP *.example 127.0.0.1",
                         "--user-data-dir=" + profile);
