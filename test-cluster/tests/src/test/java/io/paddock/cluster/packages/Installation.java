@@ -37,7 +37,6 @@ public record Installation(Path home) {
     private static synchronized Path trainedOnce() throws IOException, InterruptedException {
         Path archive = ReleasedBuild.currentArchive();
         Path folder = Path.of("target", "trained").toAbsolutePath();
-        Path home = folder.resolve(archive.getFileName().toString().replace(".tar.gz", ""));
         Path stamp = folder.resolve(
                 "for-" + Files.getLastModifiedTime(archive).toMillis() + "-" + System.getProperty("java.vm.version"));
         try (FileChannel channel = FileChannel.open(
@@ -45,13 +44,13 @@ public record Installation(Path home) {
                 FileLock _ = channel.lock()) {
             if (!Files.exists(stamp)) {
                 succeed(List.of("rm", "-rf", folder.toString()));
-                ReleasedBuild.unpack(Files.createDirectory(folder));
+                Path home = ReleasedBuild.unpack(Files.createDirectory(folder));
                 assertThat(succeed(new Installation(home).command("bin/start-server.sh", "--prepare")))
                         .doesNotContain("Warning:");
-                Files.createFile(stamp);
+                Files.createSymbolicLink(stamp, home);
             }
         }
-        return home;
+        return Files.readSymbolicLink(stamp);
     }
 
     private static String succeed(List<String> command) throws IOException, InterruptedException {
