@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * Records a class archive. It starts two servers, sends requests to the first and stops it. On exit, that JVM writes
- * the classes it has loaded to the archive.
+ * the classes it has loaded to the archive, and which methods were hot. Later servers compile those at once, instead of
+ * interpreting them first.
  */
 final class ClassRecording {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -21,6 +23,18 @@ final class ClassRecording {
 
     private static final int TICK_TIME_MS = 500;
     private static final int SESSION_TIMEOUT_MS = 10_000;
+    /** Enough to make the path of a request hot. More sessions save no further time. */
+    private static final int SESSIONS = 10;
+
+    private static final int ROUNDS_PER_SESSION = 8;
+    private static final List<IntFunction<Request>> ROUND = List.of(
+            xid -> Requests.create(xid, "/a", "one", 0),
+            xid -> Requests.watchData(xid, "/a"),
+            xid -> Requests.setData(xid, "/a", "two"),
+            xid -> Requests.sync(xid, "/a"),
+            xid -> Requests.exists(xid, "/a"),
+            xid -> Requests.setAll(xid, List.of("/a"), "three"),
+            xid -> Requests.delete(xid, "/a"));
 
     private ClassRecording() {}
 
@@ -37,6 +51,7 @@ final class ClassRecording {
             serve(recorded);
             if (kind == ServerKind.PADDOCK) {
                 moveLeadership(ensemble);
+                serve(recorded);
             }
             recorded.stop(WRITE_TIMEOUT);
         }
@@ -59,19 +74,19 @@ final class ClassRecording {
     }
 
     private static void serve(ServerProcess server) throws IOException, InterruptedException {
-        Deadline deadline = Deadline.in(TIMEOUT);
-        try (RawClient client = RawClient.openSession(server.address(), SESSION_TIMEOUT_MS)) {
-            List<Request> requests = List.of(
-                    Requests.create(1, "/a", "one", 0),
-                    Requests.watchData(2, "/a"),
-                    Requests.setData(3, "/a", "two"),
-                    Requests.sync(4, "/a"),
-                    Requests.exists(5, "/a"),
-                    Requests.setAll(6, List.of("/a"), "three"),
-                    Requests.delete(7, "/a"),
-                    Requests.closeSession(8));
-            client.send(requests);
-            client.takeReply(requests.get(requests.size() - 1).xid(), deadline);
+        for (int session = 0; session < SESSIONS; session++) {
+            server.awaitServing(Deadline.in(TIMEOUT));
+            try (RawClient client = RawClient.openSession(server.address(), SESSION_TIMEOUT_MS)) {
+                int xid = 0;
+                for (int round = 0; round < ROUNDS_PER_SESSION; round++) {
+                    for (IntFunction<Request> request : ROUND) {
+                        client.call(request.apply(++xid), Deadline.in(TIMEOUT));
+                    }
+                }
+                client.call(Requests.closeSession(++xid), Deadline.in(TIMEOUT));
+            } catch (IOException lost) {
+                // A change of the leader may close the connection. The other sessions make the same methods hot.
+            }
         }
     }
 }
