@@ -1,7 +1,8 @@
-package io.paddock.cluster.faults;
+package io.paddock.cluster.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.paddock.cluster.faults.SoakMain;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,8 @@ import org.junit.jupiter.api.Test;
  * Repeats a round of {@code bin/soak} in which the TLS handshakes between starting servers once slowed each other down.
  * Each server must accept a write within 20 s: the default of 10 s, and as much again because five cold JVMs share the
  * cores. They leave none for other tests. {@code PeerChannelTest} counts the connections.
+ *
+ * <p>It runs after all other classes, so it cannot be in the module of {@code bin/soak}: this module's tests wait for that one.
  */
 @Tag("timed")
 @Tag("alone")
