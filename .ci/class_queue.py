@@ -28,8 +28,8 @@ TICKS_PER_SECOND = os.sysconf("SC_CLK_TCK")
 CLASSES_PER_CPU_MAX = 2
 # A further class starts if this share of a CPU was idle since the last start,
 # for so long.
-IDLE_SHARE_MIN = 0.3
-IDLE_SECONDS = 2.0
+IDLE_SHARE_MIN = 0.25
+IDLE_SECONDS = 1.0
 POLL_SECONDS = 0.25
 # A timed thread gets five times the share of another, which must not starve.
 TIMED_NICENESS = -7
