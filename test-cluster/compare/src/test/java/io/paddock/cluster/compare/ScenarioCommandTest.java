@@ -37,6 +37,7 @@ final class ScenarioCommandTest {
     private Path directory;
 
     @Test
+    @Tag("release")
     void bothSystemsKeepTheirGuaranteesWhenTheLeaderIsKilled() throws Exception {
         int status = run("--scenarios leader-killed --quick-start" + RECOVERY);
 

@@ -207,6 +207,7 @@ final class ConsoleJobsTest {
     }
 
     @Test
+    @Tag("release")
     void theHoldersOfLocksAndTheQueueOfASemaphoreAreVisible() throws Exception {
         server.create("/jobs", "/jobs/mutex", "/jobs/sem", "/jobs/sem/leases", "/jobs/sem/locks", "/jobs/vote");
         try (OfficialClient holder = server.connect()) {
@@ -234,6 +235,7 @@ final class ConsoleJobsTest {
     }
 
     @Test
+    @Tag("release")
     void pagesAndAFilterReachEveryLock() throws Exception {
         server.create("/lots");
         List<String> locks = createChildren("/lots", 120);
@@ -270,6 +272,7 @@ final class ConsoleJobsTest {
     /** It runs last, because its znodes would slow the searches of the other tests. */
     @Test
     @Order(Integer.MAX_VALUE)
+    @Tag("release")
     void aLongListHasPositionsAFilterAndAJumpAndKeepsItsPlaceAndTheFocus() throws Exception {
         server.create("/many");
         createChildren("/many", 100_000);
@@ -399,6 +402,7 @@ final class ConsoleJobsTest {
     }
 
     @Test
+    @Tag("release")
     void aLimitThatSlowsNobodySaysSo() throws Exception {
         browser.push("button", "Limit a client");
         browser.set("client", "digest:mistyped");
@@ -409,6 +413,7 @@ final class ConsoleJobsTest {
     }
 
     @Test
+    @Tag("release")
     void noViewIsWiderThanAPhone() throws Exception {
         browser.resize(375, 667);
         List<String> tooWide = new ArrayList<>();
