@@ -92,7 +92,7 @@ write_archive() {
   local file=$output/paddock-$version-linux-$machine.tar.xz
   # gzip would need 100 MB. The dictionary reaches from RocksDB's library in its jar to the unpacked copy.
   tar --create --directory "$output" --sort name --owner 0 --group 0 --numeric-owner \
-    --transform "s,^paddock,paddock-$version,S" paddock | xz --threads 1 --lzma2=preset=4,dict=32MiB >"$file.new"
+    --transform "s,^paddock,paddock-$version,S" paddock | xz --threads 1 --lzma2=preset=6,dict=32MiB >"$file.new"
   mv "$file.new" "$file"
   require_small "$file"
 }
@@ -116,7 +116,7 @@ write_debian_package() {
     -e "s/^Installed-Size: .*/Installed-Size: $(du -s -k "$root" | cut -f 1)/" "$root/DEBIAN/control"
   (cd "$root" && find lib usr -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
   # With this variable, dpkg-deb would change the times of the jars.
-  env -u SOURCE_DATE_EPOCH dpkg-deb --root-owner-group -Zxz -z4 --build "$root" "$file" >/dev/null
+  env -u SOURCE_DATE_EPOCH dpkg-deb --root-owner-group -Zxz -z6 --build "$root" "$file" >/dev/null
   rm -r "$root"
   require_small "$file"
 }
