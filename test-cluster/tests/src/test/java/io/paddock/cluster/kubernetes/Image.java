@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Stands in for the container image: the release archive and the entry point, on the programs of this machine. Immutable. */
 final class Image {
     private static final Path CONTAINER = Path.of("..", "..", "dist", "src", "container");
+    private static final Duration TRAINING = Duration.ofMinutes(10);
 
     private final Path folder;
     private final Path home;
@@ -31,11 +33,13 @@ final class Image {
             Files.createSymbolicLink(commands.resolve(name), Path.of("commands.sh"));
         }
         Path temporary = Files.createDirectory(folder.resolve("tmp"));
-        Programs.run(command(
-                "build",
-                0,
-                List.of("rw:" + home + ":/opt/paddock", "rw:" + temporary + ":/tmp"),
-                List.of("PADDOCK_HEAP=128m", "bash", "-ec", "cd /opt/paddock; bin/start-server.sh --prepare")));
+        Programs.run(
+                command(
+                        "build",
+                        0,
+                        List.of("rw:" + home + ":/opt/paddock", "rw:" + temporary + ":/tmp"),
+                        List.of("PADDOCK_HEAP=128m", "bash", "-ec", "cd /opt/paddock; bin/start-server.sh --prepare")),
+                TRAINING);
     }
 
     /** Returns the Helm chart in the release archive. */
