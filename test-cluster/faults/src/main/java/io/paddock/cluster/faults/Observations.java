@@ -1,5 +1,6 @@
 package io.paddock.cluster.faults;
 
+import io.paddock.cluster.ensemble.IdentityFile;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.clients.OneRequest;
 import io.paddock.cluster.time.Deadline;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.regex.Pattern;
 
 /** The conditions for which a fault waits between its steps. */
 final class Observations {
@@ -39,22 +39,9 @@ final class Observations {
                 () -> OneRequest.succeeds(server.address(), Requests.setData(1, "/", ""), Deadline.in(REQUEST)));
     }
 
-    /** Waits until a witness can recognise this copy of server {@code id} as old. Paddock promises nothing before that. */
+    /** Waits until a witness can recognise this copy of server {@code id} as old. */
     static void awaitWitness(ServerProcess witness, int id, Path copy) throws InterruptedException {
-        long copied = recorded(copy, "incarnation");
-        await(
-                witness,
-                "has seen a later start of server " + id,
-                () -> recorded(witness.dataFolder(), "seen." + id) > copied);
-    }
-
-    private static long recorded(Path data, String key) {
-        return Pattern.compile("(?m)^" + Pattern.quote(key) + "=(\\d+)")
-                .matcher(read(data.resolve("identity")))
-                .results()
-                .mapToLong(found -> Long.parseLong(found.group(1)))
-                .findFirst()
-                .orElse(0);
+        await(witness, "has seen a later start of server " + id, () -> IdentityFile.knowsAsOld(witness, id, copy));
     }
 
     /** Returns a log or another file, with one character for each byte. */

@@ -1,6 +1,7 @@
 package io.paddock.cluster.faults;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.IdentityFile;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
@@ -9,8 +10,6 @@ import io.paddock.cluster.faults.network.Network;
 import io.paddock.cluster.faults.network.Way;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,7 +85,7 @@ final class HalfConfirmedCopyTest {
         Path data = original.copyData();
         original.resume();
         copy.putBack(data);
-        long copiedStart = recorded(copy, "incarnation");
+        long copiedStart = IdentityFile.number(copy.dataFolder(), "incarnation");
         String ownKey = "server." + copy.id() + "=";
         Servers.replaceLines(
                 copy,
@@ -104,19 +103,6 @@ final class HalfConfirmedCopyTest {
     }
 
     private static long confirmedStart(ServerProcess witness, ServerProcess peer) {
-        return recorded(witness, "start." + peer.id());
-    }
-
-    /** Returns a number in the file {@code identity}, or 0. */
-    private static long recorded(ServerProcess server, String key) {
-        try {
-            return Files.readAllLines(server.dataFolder().resolve("identity")).stream()
-                    .filter(line -> line.startsWith(key + "="))
-                    .mapToLong(line -> Long.parseLong(line.substring(key.length() + 1)))
-                    .findFirst()
-                    .orElse(0);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return IdentityFile.number(witness.dataFolder(), "start." + peer.id());
     }
 }

@@ -2,6 +2,7 @@ package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
 
+import io.paddock.cluster.ensemble.IdentityFile;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.workload.OfficialClient;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 
@@ -58,6 +60,12 @@ public final class Operator {
     /** Waits until a server has noticed that it has no quorum. */
     static void awaitOutage(ServerProcess server) throws InterruptedException {
         soon().await(server + " does not serve", () -> server.words().role().isEmpty());
+    }
+
+    /** Waits until a witness can recognise this copy of a server as old. A server may serve before its observers can. */
+    static void awaitWitness(ServerProcess witness, ServerProcess server, Path copy) throws InterruptedException {
+        String claim = witness + " has seen a later start of " + server;
+        soon().await(claim, () -> IdentityFile.knowsAsOld(witness, server.id(), copy));
     }
 
     /** Returns everything that the server has logged. */

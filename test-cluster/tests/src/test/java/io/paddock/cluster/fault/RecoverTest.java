@@ -2,6 +2,7 @@ package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
 import static io.paddock.cluster.fault.Operator.awaitLog;
+import static io.paddock.cluster.fault.Operator.awaitWitness;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.logOf;
 import static io.paddock.cluster.fault.Operator.read;
@@ -188,9 +189,11 @@ final class RecoverTest {
                 ensemble -> {
                     ServerProcess voter = ensemble.server(1);
                     ServerProcess observer = ensemble.server(2);
+                    createAt(observer, "/before", DATA);
                     voter.stop();
                     Path copy = voter.copyData();
                     voter.start();
+                    awaitWitness(observer, voter, copy);
                     createAt(voter, "/lost", DATA);
                     read(observer, "/lost");
                     observer.stop();

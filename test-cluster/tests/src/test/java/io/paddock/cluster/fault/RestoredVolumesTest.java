@@ -2,6 +2,7 @@ package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
 import static io.paddock.cluster.fault.Operator.awaitLog;
+import static io.paddock.cluster.fault.Operator.awaitWitness;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.logOf;
 import static io.paddock.cluster.fault.Operator.read;
@@ -48,6 +49,7 @@ final class RestoredVolumesTest {
     @Test
     void anObserverThatKnowsMoreThanCopiesOfOneMomentStopsNoVoter() throws Exception {
         FaultTrial.run(WITH_OBSERVER, Set.of(1, 2, 3, 4), ensemble -> {
+            createAt(ensemble.server(4), "/before", DATA);
             List<ServerProcess> voters = ensemble.servers().subList(0, 3);
             List<Path> copies = new ArrayList<>();
             for (ServerProcess voter : voters) {
@@ -58,6 +60,7 @@ final class RestoredVolumesTest {
                 voter.start();
             }
             ensemble.awaitServing();
+            awaitWitness(ensemble.server(4), voters.getFirst(), copies.getFirst());
 
             restore(ensemble, copies);
 
