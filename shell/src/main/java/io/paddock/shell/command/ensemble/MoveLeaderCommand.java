@@ -51,8 +51,8 @@ public final class MoveLeaderCommand implements ShellCommand {
                             ? "There is no other voter to transfer the leadership to"
                             : "Server " + target + " is not a voter of this ensemble");
         } catch (KeeperException.OperationTimeoutException e) {
-            throw ShellFailure.refused("The leadership was not transferred: " + leader.name()
-                    + " still leads, see its log. The other server may be behind or unreachable");
+            throw ShellFailure.refused("The leadership was not transferred in time: see the log of " + leader.name()
+                    + ". The other server may be slow, behind or unreachable; 'status' shows the leader");
         }
         print(call, awaitLeader(call, servers, leader));
     }
