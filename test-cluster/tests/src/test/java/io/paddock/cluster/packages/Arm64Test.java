@@ -3,7 +3,6 @@ package io.paddock.cluster.packages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.checker.ReplicaChecker;
-import io.paddock.cluster.client.ChildCommand;
 import io.paddock.cluster.ensemble.EnsembleSettings;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ReleasedBuild;
@@ -11,6 +10,7 @@ import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import io.paddock.shell.EmbeddedShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,9 +65,7 @@ final class Arm64Test {
 
             startEmulated(installation, third);
             assertThat(Files.readString(log())).contains("installing the snapshot at");
-            ChildCommand.Result moved =
-                    installation.run("bin/shell.sh", "-s", ensemble.server(1).connectString(), "move-leader", "3");
-            assertThat(third.words().role()).as(moved.output()).contains("leader");
+            makeLeader(ensemble, third);
             write(ensemble.server(2), FURTHER_ZNODES);
             verify(ensemble, third);
 
@@ -122,6 +120,18 @@ final class Arm64Test {
                         () -> !process.isAlive() || server.words().role().isPresent());
         assertThat(process.isAlive()).as(Files.readString(log())).isTrue();
         assertThat(server.words().answer("envi")).contains("os.arch=aarch64");
+    }
+
+    /** A transfer has five seconds, and the first election of an emulated server can take longer. */
+    private static void makeLeader(LocalEnsemble ensemble, ServerProcess server) throws InterruptedException {
+        Deadline.in(TIMEOUT).await("the ARM64 server leads", () -> {
+            String role = server.words().role().orElse("");
+            if (role.equals("follower")) {
+                System.out.print(
+                        EmbeddedShell.outputOf(ensemble.connectString(), "move-leader", String.valueOf(server.id())));
+            }
+            return role.equals("leader");
+        });
     }
 
     private static byte[] value(int number) {
