@@ -24,9 +24,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Runs the command with real ensembles. A scenario that is "not reached" fails its test. */
+/**
+ * Runs the command with real ensembles. A scenario that is "not reached" fails its test. The six servers and their clients
+ * need both cores to recover in time.
+ */
 @Tag("surface")
 @Tag("timed")
+@Tag("alone")
 final class ScenarioCommandTest {
     /** Twice the 10 s that {@code bin/soak} allows by default, at the same tick. */
     private static final String RECOVERY = " --recovery 20";

@@ -25,8 +25,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One server of three runs on an emulated ARM64, started by the archive's script. The others run on this machine's CPU. */
+/**
+ * One server of three runs on an emulated ARM64, started by the archive's script. The others run on this machine's CPU.
+ * An emulated start takes minutes, and does not end in time next to a class with a higher priority.
+ */
 @Tag("release")
+@Tag("alone")
 final class Arm64Test {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int SESSION_MS = 200_000;
