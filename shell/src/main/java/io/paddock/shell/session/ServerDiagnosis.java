@@ -89,7 +89,7 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
             return withoutTls(settings);
         }
         try (Socket plain = ServerSockets.connect(address, timeoutMs)) {
-            return overTls(settings, plain, address);
+            return overTls(settings, plain, address, timeoutMs);
         } catch (IOException e) {
             boolean isUnknown = new InetSocketAddress(address.getHostString(), address.getPort()).isUnresolved();
             String reason = isUnknown ? "is not a known host" : "cannot be reached (" + e.getMessage() + ")";
@@ -106,14 +106,21 @@ record ServerDiagnosis(String text, Encryption encryption, boolean isFinal) {
         }
     }
 
-    private static ServerDiagnosis overTls(ConnectSettings settings, Socket plain, InetSocketAddress address) {
+    private static ServerDiagnosis overTls(
+            ConnectSettings settings, Socket plain, InetSocketAddress address, int timeoutMs) {
         try (Socket encrypted = ServerSockets.encrypted(settings, plain, address)) {
             return afterHandshake(settings, encrypted);
         } catch (SocketTimeoutException e) {
             return new ServerDiagnosis("accepts connections but is not serving yet", Encryption.UNKNOWN, false);
         } catch (IOException e) {
-            boolean isPlain = !(e instanceof SSLException) || e.getCause() instanceof EOFException || isNoTls(e);
-            return isPlain ? withoutTls(settings) : refusedByUs(settings, e);
+            boolean isClosed = !(e instanceof SSLException) || e.getCause() instanceof EOFException;
+            // A server with TLS closes connections too, for example while it stops.
+            if (isClosed
+                    && settings.encryption() == Encryption.TLS
+                    && !answersPlainText(settings, address, timeoutMs)) {
+                return new ServerDiagnosis("closes the connection during the TLS handshake", Encryption.UNKNOWN, false);
+            }
+            return isClosed || isNoTls(e) ? withoutTls(settings) : refusedByUs(settings, e);
         }
     }
 
