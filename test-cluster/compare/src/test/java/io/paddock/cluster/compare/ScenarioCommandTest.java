@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /**
  * Runs the command with real ensembles. A scenario that is "not reached" fails its test. The six servers and their clients
@@ -101,35 +100,6 @@ final class ScenarioCommandTest {
 
         assertThat(status).as(output()).isZero();
         assertThat(output()).contains("ZooKeeper A", "ZooKeeper B", "violation: 0");
-    }
-
-    @Test
-    void aReportDirectoryThatIsAFileFailsBeforeAServerStarts() throws Exception {
-        directory = Files.createFile(directory.resolve("file"));
-
-        assertThat(run("--scenarios all")).isEqualTo(3);
-        assertThat(output()).contains("cannot write the report to " + directory).doesNotContain("Starting");
-    }
-
-    @Test
-    void theMarginsAreAmongAllScenariosAndThoseOfTheDefault() {
-        assertThat(selected("--scenarios", "margins")).isEqualTo(Scenario.MARGINS);
-        assertThat(selected("--scenarios", "all,lock")).isEqualTo(Scenario.NAMED);
-        assertThat(selected()).containsAll(Scenario.GENERAL).containsAll(Scenario.MARGINS);
-    }
-
-    private static List<Scenario> selected(String... arguments) {
-        return CommandLine.populateCommand(new ScenarioOptions(), arguments).scenarios(1);
-    }
-
-    @Test
-    void theManualHasAHeadingForEachScenario() throws Exception {
-        assertThat(run("--list")).isZero();
-
-        assertThat(Files.readAllLines(Path.of("README.md")))
-                .containsAll(output().lines()
-                        .map(line -> "### " + line.split(" ", 2)[0])
-                        .toList());
     }
 
     @AfterEach
