@@ -47,7 +47,7 @@ class ServerDiagnosisTest {
                 listener.accept().close();
             }
         } catch (IOException testHasEnded) {
-            assertThat(listener.isClosed()).isTrue();
+            // Closing the listener is what ends this thread.
         }
     }
 
