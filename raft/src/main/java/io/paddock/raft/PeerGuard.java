@@ -16,6 +16,11 @@ public interface PeerGuard {
         return false;
     }
 
+    /** Returns whether this server sends requests to a peer. One that has entries of a start must know of that start. */
+    default boolean maySendTo(int peer) {
+        return true;
+    }
+
     /** Returns whether this server accepts entries and snapshots from this leader. */
     default boolean mayFollow(int leader) {
         return true;

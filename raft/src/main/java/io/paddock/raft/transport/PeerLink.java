@@ -58,6 +58,7 @@ public final class PeerLink implements Closeable {
     private volatile LongSupplier clusterId = PeerGuard.OPEN::clusterId;
     private volatile Supplier<Starts> starts = () -> Starts.NONE;
     private volatile BooleanSupplier isOutdated = () -> false;
+    private volatile BooleanSupplier isUnaware = () -> false;
     private volatile Consumer<Receipt> receiptListener = receipt -> {};
     private volatile Consumer<ReadIndex.Question> readListener = question -> {};
 
@@ -128,6 +129,12 @@ public final class PeerLink implements Closeable {
         return this;
     }
 
+    /** From now on, nothing is sent while the other server has yet to confirm this start. Returns this link. */
+    PeerLink withholdingWhile(BooleanSupplier isPeerUnaware) {
+        isUnaware = isPeerUnaware;
+        return this;
+    }
+
     /** From now on, the reading thread calls the listener when the other server has received a part of a request. */
     public void onReceipt(Consumer<Receipt> listener) {
         receiptListener = listener;
@@ -189,6 +196,10 @@ public final class PeerLink implements Closeable {
     private Connection connected() throws IOException {
         if (isOutdated.getAsBoolean()) {
             throw new IOException("server " + name + " is refused, because " + PeerGuard.OUTDATED);
+        }
+        if (isUnaware.getAsBoolean()) {
+            throw new IOException("server " + name
+                    + " has not confirmed this start yet. If that lasts, check that this server reaches its peer port");
         }
         Connection connection = current;
         if (connection == null || !connection.isOpen) {

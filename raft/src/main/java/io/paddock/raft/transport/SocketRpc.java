@@ -120,7 +120,8 @@ public final class SocketRpc implements RaftServerRpc {
                 .sending(() -> handlers.guard().clusterId())
                 .between(() -> new Starts(
                         handlers.guard().incarnation(), handlers.guard().startOf(id)))
-                .refusingWhile(() -> handlers.guard().isOutdated(id));
+                .refusingWhile(() -> handlers.guard().isOutdated(id))
+                .withholdingWhile(() -> !handlers.guard().maySendTo(id));
     }
 
     @Override

@@ -206,6 +206,20 @@ class PeerLinkTest {
     }
 
     @Test
+    void nothingIsSentUntilThePeerHasConfirmedThisStart() throws IOException {
+        AtomicBoolean isUnaware = new AtomicBoolean(true);
+        link.withholdingWhile(isUnaware::get);
+        Heard heard = new Heard();
+
+        assertThatThrownBy(() -> ask(Frame.Kind.APPEND, QUESTION, heard)).hasMessageContaining("its peer port");
+        isUnaware.set(false);
+        ask(Frame.Kind.VOTE, QUESTION, heard);
+
+        DataInputStream in = new DataInputStream(accept().getInputStream());
+        assertThat(in.readNBytes(PlayedFrames.readLength(in))[0]).isEqualTo(Frame.Kind.VOTE.code());
+    }
+
+    @Test
     void anAnswerIsLostIfALaterStartWasConfirmedSinceItsRequest() throws IOException {
         AtomicLong confirmed = new AtomicLong(10);
         link.between(() -> new Starts(1, confirmed.get()));

@@ -644,6 +644,11 @@ public final class Admission implements PeerGuard, AutoCloseable {
     }
 
     @Override
+    public boolean maySendTo(int peer) {
+        return state.maySendTo(peer);
+    }
+
+    @Override
     public boolean mayFollow(int leader) {
         return state.mayFollow(leader);
     }

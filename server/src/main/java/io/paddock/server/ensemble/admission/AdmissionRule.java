@@ -470,7 +470,15 @@ public final class AdmissionRule {
         Set<Integer> sponsors = phase == Phase.LEARNING ? recovery().sponsors() : Set.of();
         Optional<Set<Integer>> electable = termInDoubt().map(recovery()::electableAfterCut);
         AdmissionState state = new AdmissionState(
-                record.with(counters), phase, trusted, sponsors, electable, true, own.hasServed(), 0);
+                record.with(counters),
+                phase,
+                trusted,
+                unaware(trusted, accusers),
+                sponsors,
+                electable,
+                true,
+                own.hasServed(),
+                0);
         return new Step(
                 state,
                 Action.RUN,
@@ -478,6 +486,29 @@ public final class AdmissionRule {
                 survey.membership(),
                 survey.foreign().keySet(),
                 "");
+    }
+
+    /**
+     * Returns the peers that get no entries yet. An old copy of this server could lead the same term again, and only the
+     * number of this start would tell them that their entries differ. An accuser knows such a copy already. Each of them
+     * must be one that {@link Contacts} probes, so a server that a reconfig adds later is exempt.
+     */
+    private Set<Integer> unaware(Set<Integer> trusted, Set<Integer> accusers) {
+        Set<Integer> peers = new TreeSet<>();
+        List<RaftMember> listed = settings.has(Option.RECONFIG) ? List.of() : settings.listed();
+        Stream.of(own.membership().servers(), survey.membership().servers(), listed)
+                .flatMap(List::stream)
+                .forEach(member -> peers.add(member.id()));
+        if (before.phase().takesPart()) {
+            // A trusted peer that answers without the confirmation has lost it with its data.
+            peers.removeIf(peer -> before.maySendTo(peer)
+                    && !(before.trusted().contains(peer) && survey.peers().containsKey(peer)));
+        }
+        peers.remove(settings.self());
+        peers.removeAll(trusted);
+        peers.removeAll(accusers);
+        peers.removeAll(survey.peersWhere(ProbeReply::hasConfirmed));
+        return peers;
     }
 
     /**
@@ -513,8 +544,8 @@ public final class AdmissionRule {
     /** Returns a step in which the server trusts no peer. */
     private Step apart(Phase phase, Action action, String notice) {
         boolean runsRaft = before.runsRaft() || action == Action.RUN;
-        AdmissionState state =
-                new AdmissionState(record, phase, Set.of(), Set.of(), Optional.empty(), runsRaft, false, bootstrapAtMs);
+        AdmissionState state = new AdmissionState(
+                record, phase, Set.of(), before.unaware(), Set.of(), Optional.empty(), runsRaft, false, bootstrapAtMs);
         return new Step(
                 state, action, Set.of(), survey.membership(), survey.foreign().keySet(), notice);
     }

@@ -10,6 +10,7 @@ import java.util.Set;
  * @param record as it is on disk
  * @param phase how far the server takes part
  * @param trusted the peers that have confirmed this start, and whose own data is not in doubt
+ * @param unaware the peers that get no request of Raft until they have confirmed this start
  * @param sponsors the peers that get the vote of a learner although their logs end before its floor
  * @param electable after a cut of its log or a move, the only servers that it may help to elect
  * @param runsRaft whether an earlier step has let Raft start
@@ -20,6 +21,7 @@ public record AdmissionState(
         ServerRecord record,
         Phase phase,
         Set<Integer> trusted,
+        Set<Integer> unaware,
         Set<Integer> sponsors,
         Optional<Set<Integer>> electable,
         boolean runsRaft,
@@ -31,6 +33,7 @@ public record AdmissionState(
     /** Copies the sets. */
     public AdmissionState {
         trusted = Set.copyOf(trusted);
+        unaware = Set.copyOf(unaware);
         sponsors = Set.copyOf(sponsors);
     }
 
@@ -42,6 +45,7 @@ public record AdmissionState(
                 phase,
                 Set.of(),
                 Set.of(),
+                Set.of(),
                 Optional.empty(),
                 false,
                 false,
@@ -50,12 +54,19 @@ public record AdmissionState(
 
     /** Returns the state with another record. */
     public AdmissionState with(ServerRecord changed) {
-        return new AdmissionState(changed, phase, trusted, sponsors, electable, runsRaft, hasServed, bootstrapAtMs);
+        return new AdmissionState(
+                changed, phase, trusted, unaware, sponsors, electable, runsRaft, hasServed, bootstrapAtMs);
     }
 
     /** Returns the state of a server whose Raft is closing, and that no peer may rely on. */
     AdmissionState withdrawn() {
-        return new AdmissionState(record, Phase.ASKING, Set.of(), Set.of(), Optional.empty(), true, hasServed, 0);
+        return new AdmissionState(
+                record, Phase.ASKING, Set.of(), unaware, Set.of(), Optional.empty(), true, hasServed, 0);
+    }
+
+    /** Returns whether the server sends Raft's requests to this peer. */
+    public boolean maySendTo(int peer) {
+        return !unaware.contains(peer);
     }
 
     /** Returns whether the server accepts entries and snapshots from this leader. */

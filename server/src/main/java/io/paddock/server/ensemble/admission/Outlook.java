@@ -127,7 +127,7 @@ public final class Outlook {
 
     private AdmissionState state(
             ServerRecord next, Phase phase, Set<Integer> sponsors, Optional<Set<Integer>> electable) {
-        return new AdmissionState(next, phase, reports.keySet(), sponsors, electable, true, false, 0);
+        return new AdmissionState(next, phase, reports.keySet(), Set.of(), sponsors, electable, true, false, 0);
     }
 
     /** @param foreign the servers that answer with another cluster ID */

@@ -94,7 +94,8 @@ final class StoppedServer {
                 0);
         Phase phase = stored.condition() == ServerRecord.Condition.FENCED ? Phase.FENCED : phaseOf(record, content);
         ServerReport report = ServerReport.of(
-                new AdmissionState(record, phase, Set.of(), Set.of(), Optional.empty(), false, false, 0), facts);
+                new AdmissionState(record, phase, Set.of(), Set.of(), Set.of(), Optional.empty(), false, false, 0),
+                facts);
         // After a crash, the store can be far behind the log.
         return new ServerCopy(
                 raft.self(),

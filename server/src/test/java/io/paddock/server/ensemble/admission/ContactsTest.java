@@ -31,8 +31,8 @@ final class ContactsTest {
 
     private static List<Integer> probedWhenServiceEnds(Phase phase) {
         RecordingNetwork network = new RecordingNetwork(new ArrayList<>());
-        AdmissionState state =
-                new AdmissionState(ServerRecord.EMPTY, phase, Set.of(2), Set.of(), Optional.empty(), true, true, 0);
+        AdmissionState state = new AdmissionState(
+                ServerRecord.EMPTY, phase, Set.of(2), Set.of(), Set.of(), Optional.empty(), true, true, 0);
         Step step =
                 new Step(state, Step.Action.RUN, Set.of(), LogMembership.of(SERVERS, LogPosition.START), Set.of(), "");
         AdmissionSettings settings = new AdmissionSettings(1, SERVERS, Set.of());

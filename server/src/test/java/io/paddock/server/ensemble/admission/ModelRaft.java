@@ -28,7 +28,8 @@ record ModelRaft(ModelWorld world) {
     }
 
     private static AdmissionState asMember(AdmissionState state, Set<Integer> trusted) {
-        return new AdmissionState(state.record(), Phase.MEMBER, trusted, Set.of(), Optional.empty(), true, false, 0);
+        return new AdmissionState(
+                state.record(), Phase.MEMBER, trusted, Set.of(), Set.of(), Optional.empty(), true, false, 0);
     }
 
     private static boolean reaches(ModelServer from, ModelServer to) {
@@ -42,7 +43,11 @@ record ModelRaft(ModelWorld world) {
     }
 
     boolean canSend(ModelServer leader, ModelServer to) {
-        return leader.isUp() && leader.leads && reaches(leader, to) && guard(to).mayFollow(leader.id);
+        return leader.isUp()
+                && leader.leads
+                && reaches(leader, to)
+                && guard(leader).maySendTo(to.id)
+                && guard(to).mayFollow(leader.id);
     }
 
     /** Returns whether a server has no reason for an election, unless messages are lost. */
