@@ -49,6 +49,10 @@ final class Electorates {
         firstPossible = 0;
     }
 
+    boolean hasOnlyFounders() {
+        return all.size() == 1;
+    }
+
     boolean wasEverVoter(int server) {
         return all.stream().anyMatch(voters -> voters.ids().contains(server));
     }

@@ -59,6 +59,8 @@ final class Faults {
         CRASH_WHILE_STARTING,
         /** The server's disk is slower than the others for a while. Then it loses its power, or stops cleanly. */
         END_WITH_BACKLOG,
+        /** The server's peer port is closed while the others start again. */
+        START_UNNOTICED,
         /** Stands for {@link Incidents}, which take the place of all other faults. */
         SICK_SERVER,
         /** Stands for {@link TornWrites}, which do so too. */
@@ -173,6 +175,7 @@ final class Faults {
         actions.put(Fault.NARROW_NETWORK, server -> links(server, link -> link.narrow(16_000L << random.nextInt(5))));
         actions.put(Fault.CRASH_WHILE_STARTING, this::crashWhileStarting);
         actions.put(Fault.END_WITH_BACKLOG, this::endWithBacklog);
+        actions.put(Fault.START_UNNOTICED, this::startUnnoticed);
         kinds = plan.kinds().isEmpty() ? someOf(actions.keySet()) : new ArrayList<>(plan.kinds());
         if (!plan.outsiders().isEmpty()) {
             kinds.add(Fault.CHANGE_MEMBERS);
@@ -463,6 +466,11 @@ final class Faults {
         });
     }
 
+    private void startUnnoticed(Server server) {
+        server.setPeerPortOpen(false);
+        others(server, other -> other.running().ifPresent(ServerStart::stop));
+    }
+
     private void crashWhileStarting(Server server) {
         server.kill(false);
         server.crashSoon(1 + random.nextInt(3));
@@ -555,6 +563,7 @@ final class Faults {
 
     private void repair(Server server) {
         server.trouble().end();
+        server.setPeerPortOpen(true);
         for (Server other : servers) {
             if (other != server) {
                 resume(server, other);

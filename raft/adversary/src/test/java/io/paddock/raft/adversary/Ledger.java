@@ -53,6 +53,9 @@ final class Ledger {
     private final Map<Long, Store> heads = new HashMap<>();
     private final Map<Integer, Long> acknowledgedNanos = new HashMap<>();
     private final Map<Term, Integer> leaders = new HashMap<>();
+    /** The incarnation of the leader of each term. */
+    private final Map<Long, Long> leadingStarts = new HashMap<>();
+
     private final NavigableMap<Long, List<RaftMember>> committedMembers = new TreeMap<>();
     /** With the number of the first entry after each. */
     private final Map<Rollback, Integer> rollbacks = new LinkedHashMap<>();
@@ -65,6 +68,7 @@ final class Ledger {
     private List<RaftMember> presentMembers;
     private Store newest = Store.EMPTY;
     private boolean hasOrders;
+    private boolean hasLosses;
     private boolean wantsWrites = true;
     private int firstChecked;
     private int written;
@@ -198,6 +202,7 @@ final class Ledger {
     /** Called when a server has lost data. The entries so far may be on too few disks until it has caught up. */
     void lost(Server server) {
         firstChecked = written;
+        hasLosses = true;
         losses.lost(server);
     }
 
@@ -288,6 +293,9 @@ final class Ledger {
         Integer known = leaders.putIfAbsent(new Term(branch, term), server.id());
         if (known == null) {
             terms++;
+            server.admission()
+                    .ifPresent(state ->
+                            leadingStarts.put(term, state.record().counters().incarnation()));
             server.note("leads term " + term);
         } else if (known != server.id()) {
             violated(
@@ -295,6 +303,16 @@ final class Ledger {
                     "term " + term + " has two leaders, servers " + known + " and " + server.id());
         }
         return known == null;
+    }
+
+    /** Called when a server accepts another one as the leader of a term. Later members and lost records know no start. */
+    void follows(Server server, int leader, long term) {
+        long seen = server.admission().orElseThrow().record().counters().seenOf(leader);
+        if (!hasLosses && !hasOrders && electorates.hasOnlyFounders() && seen < leadingStarts.getOrDefault(term, 0L)) {
+            violated(
+                    Property.FOLLOWER_IS_WITNESS,
+                    server + " follows server " + leader + " in term " + term + ", and has not recorded that start");
+        }
     }
 
     /** Called when a server applies an entry with members. */

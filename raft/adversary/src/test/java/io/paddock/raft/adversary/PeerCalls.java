@@ -145,7 +145,7 @@ final class PeerCalls implements PeerNetwork {
                         server.host(),
                         target.host(),
                         true,
-                        () -> port.filter(open -> !open.process.isDead())
+                        () -> port.filter(open -> !open.process.isDead() && target.isPeerPortOpen())
                                 .ifPresentOrElse(
                                         receiver -> receiver.loop.execute(() -> handler.handle(receiver, reply)),
                                         () -> reply.accept(Optional.empty())));

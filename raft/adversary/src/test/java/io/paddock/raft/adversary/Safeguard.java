@@ -29,6 +29,7 @@ record Safeguard(String name, Fault fault, Property property) {
             new Safeguard(UnsafeAdmission.CONFIRMATION, Fault.RESTORE_AND_LOSE_LEADER, Property.ONE_LOG),
             new Safeguard(UnsafeAdmission.INCARNATIONS, Fault.RESTORE_AND_LOSE_LEADER, Property.LOSS_IS_NOTICED),
             new Safeguard(UnsafeAdmission.QUORUM_OF_WITNESSES, Fault.LOSE_NEWEST_LOGS, Property.ONE_LOG),
+            new Safeguard(UnsafeAdmission.AWARE_FOLLOWERS, Fault.START_UNNOTICED, Property.FOLLOWER_IS_WITNESS),
             new Safeguard(UnsafeTail.TORN_END, Fault.TORN_WRITE, Property.QUORUM_SERVES),
             new Safeguard(Forwarder.PROBE, Fault.SICK_SERVER, Property.SOUND_SERVERS_SERVE),
             new Safeguard(UnsafeLease.TERM_OF_EXPIRY, Fault.STEP_DOWN, Property.WARNED_BEFORE_EXPIRY),

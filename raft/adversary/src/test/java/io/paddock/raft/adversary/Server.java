@@ -50,6 +50,7 @@ final class Server {
 
     private Consumer<Server> onFetch = leader -> {};
     private boolean hasClients;
+    private boolean isPeerPortOpen = true;
     private Illness illness = Illness.NONE;
     private boolean isRestartDue;
     private int crashes;
@@ -91,6 +92,14 @@ final class Server {
 
     Trouble trouble() {
         return trouble;
+    }
+
+    boolean isPeerPortOpen() {
+        return isPeerPortOpen;
+    }
+
+    void setPeerPortOpen(boolean isOpen) {
+        isPeerPortOpen = isOpen;
     }
 
     SessionTrouble sessionTrouble() {

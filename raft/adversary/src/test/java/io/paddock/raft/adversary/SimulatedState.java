@@ -205,6 +205,9 @@ final class SimulatedState implements ReplicatedState {
             leaderTerm = term;
         }
         server.note(leader.isPresent() ? "follows server " + leader.getAsInt() + " in term " + term : "has no leader");
+        if (leader.isPresent() && leader.getAsInt() != server.id()) {
+            ledger.follows(server, leader.getAsInt(), term);
+        }
         sessions.ifPresent(listener -> listener.leaderChanged(leader));
         if (server.plan().hasIncidents()) {
             forwarder.leaderChanged(leader);

@@ -24,7 +24,15 @@ public final class UnsafeAdmission {
     /** Without it, one witness with an outdated log is enough for a floor. */
     static final String QUORUM_OF_WITNESSES = "QUORUM_OF_WITNESSES";
 
+    /** Without it, a leader sends entries to a member that has not confirmed its start. */
+    static final String AWARE_FOLLOWERS = "AWARE_FOLLOWERS";
+
     private UnsafeAdmission() {}
+
+    /** Replaces {@link AdmissionState#maySendTo}. */
+    public static boolean maySendTo(AdmissionState state, int peer) {
+        return Reverted.has(CONFIRMATION) || Reverted.has(AWARE_FOLLOWERS) || state.maySendTo(peer);
+    }
 
     /** Replaces {@link AdmissionState#mayVoteFor}. */
     public static boolean mayVoteFor(AdmissionState state, int candidate, LogPosition last) {

@@ -2,7 +2,6 @@ package io.paddock.cluster.fault;
 
 import static io.paddock.cluster.fault.FaultTrial.soon;
 import static io.paddock.cluster.fault.Operator.awaitLog;
-import static io.paddock.cluster.fault.Operator.awaitWitness;
 import static io.paddock.cluster.fault.Operator.createAt;
 import static io.paddock.cluster.fault.Operator.logOf;
 import static io.paddock.cluster.fault.Operator.read;
@@ -193,7 +192,6 @@ final class RecoverTest {
                     voter.stop();
                     Path copy = voter.copyData();
                     voter.start();
-                    awaitWitness(observer, voter, copy);
                     createAt(voter, "/lost", DATA);
                     read(observer, "/lost");
                     observer.stop();

@@ -1,0 +1,95 @@
+package io.paddock.cluster.faults;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.LocalEnsemble;
+import io.paddock.cluster.ensemble.ServerKind;
+import io.paddock.cluster.ensemble.ServerProcess;
+import io.paddock.cluster.faults.network.Endpoint;
+import io.paddock.cluster.faults.network.Network;
+import io.paddock.cluster.time.Deadline;
+import io.paddock.cluster.workload.OfficialClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs.Ids;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The only voter starts again while it cannot tell its observer. A copy from before that start then leads the same term,
+ * with other entries at the same indexes.
+ */
+final class UnnoticedStartTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int SESSION_TIMEOUT_MS = 20_000;
+    private static final EnsembleSettings SETTINGS =
+            EnsembleSettings.of(ServerKind.PADDOCK, 1).withObservers(1).withConfig("standaloneEnabled", "false");
+
+    @Test
+    void theObserverServesTheTreeOfTheRestoredVoter() throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(SETTINGS);
+                Network network = new Network(Servers.endpointsOf(ensemble), ensemble.folder())) {
+            start(ensemble, network);
+            ServerProcess voter = ensemble.server(1);
+            ServerProcess observer = ensemble.server(2);
+            create(observer, "/before");
+            voter.stop();
+            Path copy = voter.copyData();
+            Deadline.in(TIMEOUT).await("the observer misses the voter", () -> !serves(observer));
+
+            network.blockPort(observer.id(), Endpoint.Port.SECOND);
+            start(voter, network);
+            create(voter, "/lost");
+            Deadline.in(TIMEOUT)
+                    .await(
+                            "the observer follows, or the voter says why not",
+                            () -> serves(observer)
+                                    || Observations.read(voter.log()).contains("has not confirmed this start"));
+            observer.stop();
+            voter.stop();
+            network.unblockPort(observer.id(), Endpoint.Port.SECOND);
+            voter.putBack(copy);
+            start(voter, network);
+            create(voter, "/kept");
+            start(observer, network);
+            ensemble.awaitServing();
+
+            try (OfficialClient client = OfficialClient.connect(observer.connectString(), SESSION_TIMEOUT_MS)) {
+                assertThat(client.zookeeper().getChildren("/", false))
+                        .containsExactlyInAnyOrder("zookeeper", "before", "kept");
+            }
+        }
+    }
+
+    private static boolean serves(ServerProcess server) {
+        return server.words().role().isPresent();
+    }
+
+    private static void create(ServerProcess server, String path) throws Exception {
+        Deadline.in(TIMEOUT).await(server + " serves", () -> serves(server));
+        try (OfficialClient client = OfficialClient.connect(server.connectString(), SESSION_TIMEOUT_MS)) {
+            client.zookeeper().create(path, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+    }
+
+    private static void start(LocalEnsemble ensemble, Network network) throws Exception {
+        List<String> lines = List.of(line(ensemble, 1), line(ensemble, 2) + ":observer");
+        for (ServerProcess server : ensemble.servers()) {
+            Servers.replaceLines(server, lines);
+            network.join(server.id());
+            start(server, network);
+        }
+        ensemble.awaitServing();
+    }
+
+    private static void start(ServerProcess server, Network network) throws Exception {
+        server.startWith(List.of(network.jvmArgument(server.id())));
+    }
+
+    private static String line(LocalEnsemble ensemble, int id) {
+        List<Integer> ports = ensemble.peerPorts(id);
+        return "server." + id + "=" + Endpoint.hostOf(id) + ":" + ports.getFirst() + ":" + ports.getLast();
+    }
+}
