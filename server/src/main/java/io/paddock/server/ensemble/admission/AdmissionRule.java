@@ -490,8 +490,8 @@ public final class AdmissionRule {
 
     /**
      * Returns the peers that get no entries yet. An old copy of this server could lead the same term again, and only the
-     * number of this start would tell them that their entries differ. An accuser knows such a copy already. Each of them
-     * must be one that {@link Contacts} probes, so a server that a reconfig adds later is exempt.
+     * number of this start would tell them that their entries differ. {@link Contacts} must probe each of them, so a
+     * server that a reconfig adds later is exempt.
      */
     private Set<Integer> unaware(Set<Integer> trusted, Set<Integer> accusers) {
         Set<Integer> peers = new TreeSet<>();
@@ -506,8 +506,10 @@ public final class AdmissionRule {
         }
         peers.remove(settings.self());
         peers.removeAll(trusted);
-        peers.removeAll(accusers);
-        peers.removeAll(survey.peersWhere(ProbeReply::hasConfirmed));
+        Set<Integer> confirming = survey.peersWhere(ProbeReply::hasConfirmed);
+        // An accuser that was paused still trusts this server. It weighs its evidence only once it misses a leader.
+        confirming.removeAll(accusers);
+        peers.removeAll(confirming);
         return peers;
     }
 

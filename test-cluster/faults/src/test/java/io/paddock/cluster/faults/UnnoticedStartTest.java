@@ -10,16 +10,19 @@ import io.paddock.cluster.faults.network.Endpoint;
 import io.paddock.cluster.faults.network.Network;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 
 /**
- * The only voter starts again while it cannot tell its observer. A copy from before that start then leads the same term,
- * with other entries at the same indexes.
+ * The only voter starts while it cannot tell its observer. A copy of the voter leads a term for the second time, with other
+ * entries at the same indexes.
  */
 final class UnnoticedStartTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -60,6 +63,43 @@ final class UnnoticedStartTest {
                 assertThat(client.zookeeper().getChildren("/", false))
                         .containsExactlyInAnyOrder("zookeeper", "before", "kept");
             }
+        }
+    }
+
+    @Test
+    void anObserverThatWasPausedDuringTheRestoreTakesNoEntryOfTheCopy() throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(SETTINGS);
+                Network network = new Network(Servers.endpointsOf(ensemble), ensemble.folder())) {
+            start(ensemble, network);
+            ServerProcess voter = ensemble.server(1);
+            ServerProcess observer = ensemble.server(2);
+            voter.stop();
+            Path copy = voter.copyData();
+            Deadline.in(TIMEOUT).await("the observer misses the voter", () -> !serves(observer));
+            start(voter, network);
+            create(observer, "/lost");
+
+            observer.pause();
+            voter.stop();
+            voter.putBack(copy);
+            start(voter, network);
+            create(voter, "/kept");
+            create(voter, "/beyond");
+            observer.resume();
+
+            Deadline.in(TIMEOUT)
+                    .await(
+                            "the observer is fenced",
+                            () -> Observations.read(observer.log()).contains("this server is out of service"));
+            assertThat(raftLogHas(observer, "/lost")).isTrue();
+            assertThat(raftLogHas(observer, "/beyond")).isFalse();
+        }
+    }
+
+    private static boolean raftLogHas(ServerProcess server, String path) throws IOException {
+        try (Stream<Path> files = Files.walk(server.dataFolder().resolve("raft"))) {
+            return files.filter(Files::isRegularFile)
+                    .anyMatch(file -> Observations.read(file).contains(path));
         }
     }
 
