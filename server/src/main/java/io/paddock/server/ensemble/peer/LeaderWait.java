@@ -29,6 +29,8 @@ final class LeaderWait {
     private static final long AGAIN_MS = 10_000;
     private static final long ANSWER_MS = 4_000;
     private static final String ELECTION = "a leader election; all other servers answer";
+    private static final String UNREACHED_REMEDY =
+            ". If one of them leads, check that it reaches the Raft port and the peer port of this server";
     private static final String REMEDY =
             ". Start the missing servers. If they run, check their server.N lines, the firewall and the name service";
 
@@ -121,7 +123,7 @@ final class LeaderWait {
             LOG.warn(
                     "this server has no leader and does not serve clients: it waits for {}{}",
                     text,
-                    missing.isEmpty() ? "" : REMEDY);
+                    missing.isEmpty() ? UNREACHED_REMEDY : REMEDY);
             onWaiting.run();
         }
         askAfter(AGAIN_MS);
