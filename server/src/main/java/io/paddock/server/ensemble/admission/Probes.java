@@ -49,7 +49,7 @@ final class Probes {
         return results;
     }
 
-    /** A peer has announced a start, or has confirmed a later one of this server, so its last answer is out of date. */
+    /** A peer has started again, or has confirmed a later one of this server, so its last answer is out of date. */
     synchronized void hasChanged(int id) {
         peers.computeIfAbsent(id, unknown -> new Peer()).isUrgent = true;
     }
@@ -94,19 +94,11 @@ final class Probes {
 
     private void probe(int id, Peer peer, RollbackCounters counters) {
         peer.isUrgent = false;
-        call(id, peer, network.probe(id), answer -> {
-            peer.incarnation = answer.incarnation();
-            ProbeReply reply = answer.replyOf(id, counters);
-            // Earlier releases record the start of a removed server without reporting it.
-            return peer.confirmedBy == peer.incarnation ? reply.confirmed() : reply;
-        });
+        call(id, peer, network.probe(id), answer -> answer.replyOf(id, counters));
     }
 
     private void announce(int id, Peer peer) {
-        call(id, peer, network.announce(id), done -> {
-            peer.confirmedBy = peer.incarnation;
-            return peer.reply.orElseThrow().confirmed();
-        });
+        call(id, peer, network.announce(id), _ -> peer.reply.orElseThrow().confirmed());
     }
 
     private <T> void call(int id, Peer peer, CompletionStage<T> call, Function<T, ProbeReply> reader) {
@@ -134,7 +126,5 @@ final class Probes {
         private boolean isUnread;
         private boolean isUrgent;
         private long calledMs = Long.MIN_VALUE / 2;
-        private long incarnation;
-        private long confirmedBy = -1;
     }
 }
