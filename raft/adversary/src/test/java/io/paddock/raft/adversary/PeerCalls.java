@@ -61,7 +61,11 @@ final class PeerCalls implements PeerNetwork {
 
     @Override
     public CompletionStage<PeerAnswer> probe(int peer) {
-        return call(peer, (receiver, reply) -> reply.accept(Optional.of(sent(receiver.admission.answer(server.id())))));
+        long incarnation = admission.incarnation();
+        return call(peer, (receiver, reply) -> {
+            receiver.admission.noteStartOf(server.id(), incarnation);
+            reply.accept(Optional.of(sent(receiver.admission.answer(server.id()))));
+        });
     }
 
     private static PeerAnswer sent(PeerAnswer answer) {

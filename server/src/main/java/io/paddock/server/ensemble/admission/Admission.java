@@ -508,6 +508,18 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return surveyed.thenApply(done -> sources);
     }
 
+    /**
+     * Learns that a peer runs with this incarnation. An old copy never announces its start to a server that has evidence
+     * against it. That server must ask while it serves, because only then can it find the copy harmless. Does not block.
+     */
+    public void noteStartOf(int peer, long incarnation) {
+        AdmissionState now = state;
+        if (now.trusted().contains(peer) && now.record().counters().seenOf(peer) < incarnation) {
+            calls.ifPresent(open -> open.probes().hasChanged(peer));
+            wakeups.release();
+        }
+    }
+
     /** Answers a probe. */
     public PeerAnswer answer(int asker) {
         if (calls.filter(open -> open.probes().hasAppeared(asker)).isPresent()) {

@@ -259,6 +259,7 @@ final class InboundPeer extends SimpleChannelInboundHandler<PeerMessage> {
     }
 
     private PeerStatus status() {
+        host.admission().noteStartOf(server, incarnation);
         return host.handler()
                 .status()
                 .forAskerAt(host.book().hostOf(server), host.admission().answer(server));

@@ -3,11 +3,13 @@ package io.paddock.cluster.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.paddock.cluster.ensemble.EnsembleSettings;
+import io.paddock.cluster.ensemble.IdentityFile;
 import io.paddock.cluster.ensemble.LocalEnsemble;
 import io.paddock.cluster.ensemble.ServerKind;
 import io.paddock.cluster.ensemble.ServerProcess;
 import io.paddock.cluster.faults.network.Endpoint;
 import io.paddock.cluster.faults.network.Network;
+import io.paddock.cluster.faults.network.Way;
 import io.paddock.cluster.time.Deadline;
 import io.paddock.cluster.workload.OfficialClient;
 import java.io.IOException;
@@ -15,20 +17,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.junit.jupiter.api.Test;
 
 /**
- * The only voter starts while it cannot tell its observer. A copy of the voter leads a term for the second time, with other
- * entries at the same indexes.
+ * A voter starts while it cannot tell its observer. An old copy of the only voter leads a term for the second time, with
+ * other entries at the same indexes.
  */
 final class UnnoticedStartTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int SESSION_TIMEOUT_MS = 20_000;
     private static final EnsembleSettings SETTINGS =
             EnsembleSettings.of(ServerKind.PADDOCK, 1).withObservers(1).withConfig("standaloneEnabled", "false");
+    private static final EnsembleSettings THREE_VOTERS =
+            EnsembleSettings.of(ServerKind.PADDOCK, 3).withObservers(1).withSteadyLeader();
 
     @Test
     void theObserverServesTheTreeOfTheRestoredVoter() throws Exception {
@@ -96,6 +101,45 @@ final class UnnoticedStartTest {
         }
     }
 
+    @Test
+    void anObserverThatServesWithAHarmlessCopyConfirmsItsStart() throws Exception {
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(THREE_VOTERS);
+                Network network = new Network(Servers.endpointsOf(ensemble), ensemble.folder())) {
+            start(ensemble, network);
+            ServerProcess observer = ensemble.server(4);
+            ServerProcess leader = ensemble.awaitLeader(TIMEOUT);
+            ServerProcess restored = ensemble.server(leader.id() % 3 + 1);
+            List<Way> toVoters = Network.between(Set.of(restored.id()), Set.of(leader.id(), restored.id() % 3 + 1));
+            List<Way> toObserver = Network.between(Set.of(restored.id()), Set.of(observer.id()));
+            create(restored, "/before");
+            restored.stop();
+            Path copy = restored.copyData();
+            long copied = IdentityFile.number(copy, "incarnation");
+            String start = "start." + restored.id();
+            network.refuse(toVoters);
+            start(restored, network);
+            Deadline.in(TIMEOUT)
+                    .await(
+                            "only the observer confirms a start",
+                            () -> IdentityFile.number(observer.dataFolder(), start) > copied);
+            restored.stop();
+            long lost = IdentityFile.number(observer.dataFolder(), start);
+
+            restored.putBack(copy);
+            network.refuse(toObserver);
+            network.accept(toVoters);
+            start(restored, network);
+            create(restored, "/kept");
+            network.accept(toObserver);
+
+            Deadline.in(TIMEOUT)
+                    .await(
+                            "the observer confirms the start of the copy",
+                            () -> IdentityFile.number(observer.dataFolder(), start) > lost);
+            create(observer, "/followed");
+        }
+    }
+
     private static boolean raftLogHas(ServerProcess server, String path) throws IOException {
         try (Stream<Path> files = Files.walk(server.dataFolder().resolve("raft"))) {
             return files.filter(Files::isRegularFile)
@@ -115,7 +159,9 @@ final class UnnoticedStartTest {
     }
 
     private static void start(LocalEnsemble ensemble, Network network) throws Exception {
-        List<String> lines = List.of(line(ensemble, 1), line(ensemble, 2) + ":observer");
+        List<String> lines = ensemble.servers().stream()
+                .map(server -> line(ensemble, server.id()))
+                .toList();
         for (ServerProcess server : ensemble.servers()) {
             Servers.replaceLines(server, lines);
             network.join(server.id());
@@ -128,8 +174,10 @@ final class UnnoticedStartTest {
         server.startWith(List.of(network.jvmArgument(server.id())));
     }
 
+    /** The last server is the observer. */
     private static String line(LocalEnsemble ensemble, int id) {
+        String role = id == ensemble.servers().size() ? ":observer" : "";
         List<Integer> ports = ensemble.peerPorts(id);
-        return "server." + id + "=" + Endpoint.hostOf(id) + ":" + ports.getFirst() + ":" + ports.getLast();
+        return "server." + id + "=" + Endpoint.hostOf(id) + ":" + ports.getFirst() + ":" + ports.getLast() + role;
     }
 }
