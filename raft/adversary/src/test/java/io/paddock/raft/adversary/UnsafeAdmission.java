@@ -59,7 +59,7 @@ public final class UnsafeAdmission {
                         reply.report(),
                         0,
                         reply.hasConfirmed(),
-                        reply.isRolledBack(),
+                        reply.evidence(),
                         reply.isReplaced(),
                         reply.isAllowanceSpent(),
                         reply.roster())

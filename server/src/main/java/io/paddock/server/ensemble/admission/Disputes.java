@@ -51,6 +51,9 @@ record Disputes(ServerRecord record, Survey survey) {
         Set<Integer> found = servedOldCopies();
         found.removeIf(
                 peer -> isVoter(peer) && (survey.peers().get(peer).isReplaced() || !servesWith(survey.report(peer))));
+        // Such a copy announces its start once the evidence is gone, perhaps before its next answer.
+        found.removeIf(peer ->
+                record.counters().seenOf(peer) != survey.peers().get(peer).evidence());
         return found;
     }
 

@@ -114,7 +114,7 @@ public final class Outlook {
 
     private Recovery recoveryOf(int server) {
         Map<Integer, ProbeReply> replies = new TreeMap<>();
-        reports.forEach((peer, report) -> replies.put(peer, new ProbeReply(report, 0, true, false, false, false, "")));
+        reports.forEach((peer, report) -> replies.put(peer, new ProbeReply(report, 0, true, 0, false, false, "")));
         replies.remove(server);
         Set<Integer> others = new TreeSet<>();
         listed.forEach(line -> others.add(line.id()));

@@ -59,7 +59,7 @@ public record PeerAnswer(
                 report,
                 lastSeen,
                 lastSeen >= before.incarnation(),
-                announced < before.seenOf(peer),
+                announced < before.seenOf(peer) ? before.seenOf(peer) : 0,
                 incarnation < before.starts().getOrDefault(peer, 0L),
                 isAllowanceSpent,
                 roster);

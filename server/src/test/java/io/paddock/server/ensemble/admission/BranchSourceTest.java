@@ -44,7 +44,7 @@ final class BranchSourceTest {
         Survey survey = new Survey(
                 settings,
                 ServerReport.of(wiped, facts),
-                Map.of(1, new ProbeReply(source, 50, false, false, false, false, "")),
+                Map.of(1, new ProbeReply(source, 50, false, 0, false, false, "")),
                 Set.of(3));
         return new Recovery(wiped.record(), facts, survey).decide();
     }

@@ -53,7 +53,7 @@ class CutLogTest {
         for (int id = 1; id <= reports.length; id++) {
             ServerReport sent = PeerAnswer.decode(new PeerAnswer(reports[id - 1], 0, 0, 0, false, "").encode())
                     .report();
-            replies.put(id, new ProbeReply(sent, 0, true, false, false, false, ""));
+            replies.put(id, new ProbeReply(sent, 0, true, 0, false, false, ""));
         }
         replies.remove(self);
         AdmissionSettings settings = new AdmissionSettings(self, MEMBERS.servers(), options);

@@ -49,6 +49,14 @@ final class LaterStartTest {
                 .isEmpty();
     }
 
+    @Test
+    void anOutdatedAnswerOfAHarmlessCopyDoesNotEraseItsNewStart() {
+        Answers answers = new Answers("1 2 3").harmlessCopy(3);
+
+        assertThat(answers.disputes(Map.of(3, LATER_START)).harmless()).containsExactly(3);
+        assertThat(answers.disputes(Map.of(3, LATER_START + 1)).harmless()).isEmpty();
+    }
+
     /** The answers that server 1 has. */
     private static final class Answers {
         private final LogMembership members;
@@ -60,18 +68,24 @@ final class LaterStartTest {
 
         Answers serving(int... peers) {
             for (int peer : peers) {
-                replies.put(peer, new ProbeReply(report(Service.SERVING), seenBy(peer), true, false, false, false, ""));
+                replies.put(peer, new ProbeReply(report(Service.SERVING), seenBy(peer), true, 0, false, false, ""));
             }
             return this;
         }
 
         Answers interrupted(int peer) {
-            replies.put(peer, new ProbeReply(report(Service.INTERRUPTED), seenBy(peer), true, false, false, false, ""));
+            replies.put(peer, new ProbeReply(report(Service.INTERRUPTED), seenBy(peer), true, 0, false, false, ""));
             return this;
         }
 
         Answers oldCopy(int peer) {
-            replies.put(peer, new ProbeReply(report(Service.SERVING), seenBy(peer), true, true, true, false, ""));
+            replies.put(
+                    peer, new ProbeReply(report(Service.SERVING), seenBy(peer), true, LATER_START, true, false, ""));
+            return this;
+        }
+
+        Answers harmlessCopy(int peer) {
+            replies.put(peer, new ProbeReply(report(Service.SERVING), OWN_START, true, LATER_START, false, false, ""));
             return this;
         }
 
@@ -80,10 +94,14 @@ final class LaterStartTest {
         }
 
         Optional<Integer> witnessOfLoss() {
-            RollbackCounters counters = new RollbackCounters(OWN_START, OWN_START, Map.of(), Map.of(), Map.of());
+            return disputes(Map.of()).witnessOfLoss();
+        }
+
+        Disputes disputes(Map<Integer, Long> seen) {
+            RollbackCounters counters = new RollbackCounters(OWN_START, OWN_START, Map.of(), seen, seen);
             AdmissionSettings settings = new AdmissionSettings(1, members.servers(), Set.of());
             Survey survey = new Survey(settings, report(Service.SERVING), replies, Set.of());
-            return new Disputes(ServerRecord.EMPTY.with(counters), survey).witnessOfLoss();
+            return new Disputes(ServerRecord.EMPTY.with(counters), survey);
         }
 
         private ServerReport report(Service service) {

@@ -121,6 +121,6 @@ final class RollbackTest {
                 Optional.empty(),
                 false,
                 false);
-        return new ProbeReply(report, 0, false, false, false, false, "");
+        return new ProbeReply(report, 0, false, 0, false, false, "");
     }
 }

@@ -127,6 +127,6 @@ final class UnelectableCopyTest {
                 Optional.empty(),
                 false,
                 false);
-        return new ProbeReply(report, 0, true, false, false, false, "");
+        return new ProbeReply(report, 0, true, 0, false, false, "");
     }
 }

@@ -137,6 +137,7 @@ final class UnnoticedStartTest {
                             "the observer confirms the start of the copy",
                             () -> IdentityFile.number(observer.dataFolder(), start) > lost);
             create(observer, "/followed");
+            assertThat(IdentityFile.number(observer.dataFolder(), start)).isGreaterThan(lost);
         }
     }
 
