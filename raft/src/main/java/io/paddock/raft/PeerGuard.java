@@ -1,8 +1,10 @@
 package io.paddock.raft;
 
+import java.util.List;
+
 /**
  * Decides with which servers this one takes part in Raft. A rejected request looks like a lost one to its sender. Called
- * for every request, by any thread; must not block.
+ * for every request, by any thread; must not block, except for {@link #adding}.
  */
 public interface PeerGuard {
     /** Rejects nothing. */
@@ -20,6 +22,12 @@ public interface PeerGuard {
     default boolean maySendTo(int peer) {
         return true;
     }
+
+    /** Called before this leader sends entries to servers that are to become members. May wait for the disk. */
+    default void adding(List<RaftMember> newcomers) {}
+
+    /** Called when they have become members, or the change has failed. Must not block. */
+    default void addingEnded() {}
 
     /** Returns whether this server accepts entries and snapshots from this leader. */
     default boolean mayFollow(int leader) {

@@ -649,7 +649,15 @@ public final class RaftNode implements AutoCloseable {
      * that is no member any more stops.
      */
     public CompletionStage<MembersOutcome> setMembers(List<RaftMember> expected, List<RaftMember> wanted) {
-        return new MembersChange(division(), client, calls.incrementAndGet()).run(expected, wanted);
+        MembersChange change = new MembersChange(division(), client, calls.incrementAndGet());
+        List<Integer> ids = members().stream().map(RaftMember::id).toList();
+        List<RaftMember> newcomers =
+                wanted.stream().filter(server -> !ids.contains(server.id())).toList();
+        if (newcomers.isEmpty()) {
+            return change.run(expected, wanted);
+        }
+        guard.adding(newcomers);
+        return change.run(expected, wanted).whenComplete((_, _) -> guard.addingEnded());
     }
 
     /** See {@link FollowerReports#failedReads}. */

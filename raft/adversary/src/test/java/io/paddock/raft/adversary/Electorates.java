@@ -49,10 +49,6 @@ final class Electorates {
         firstPossible = 0;
     }
 
-    boolean hasOnlyFounders() {
-        return all.size() == 1;
-    }
-
     boolean wasEverVoter(int server) {
         return all.stream().anyMatch(voters -> voters.ids().contains(server));
     }

@@ -305,10 +305,10 @@ final class Ledger {
         return known == null;
     }
 
-    /** Called when a server accepts another one as the leader of a term. Later members and lost records know no start. */
+    /** Called when a server accepts another one as the leader of a term. A lost record knows no start. */
     void follows(Server server, int leader, long term) {
         long seen = server.admission().orElseThrow().record().counters().seenOf(leader);
-        if (!hasLosses && !hasOrders && electorates.hasOnlyFounders() && seen < leadingStarts.getOrDefault(term, 0L)) {
+        if (!hasLosses && !hasOrders && seen < leadingStarts.getOrDefault(term, 0L)) {
             violated(
                     Property.FOLLOWER_IS_WITNESS,
                     server + " follows server " + leader + " in term " + term + ", and has not recorded that start");

@@ -16,7 +16,7 @@ enum Property {
     CURRENT_MEMBERSHIP,
     /** A server notices its loss if its own disk, or a member that it reaches, has evidence. */
     LOSS_IS_NOTICED,
-    /** A founder follows only a start that it has recorded, so it recognises a copy of its leader from before that start. */
+    /** A server follows only a start that it has recorded, so it recognises a copy of its leader from before that start. */
     FOLLOWER_IS_WITNESS,
     /** A server that begins to serve has the writes that were acknowledged before its start. */
     SERVES_ACKNOWLEDGED_WRITES,

@@ -660,6 +660,21 @@ public final class Admission implements PeerGuard, AutoCloseable {
         return state.maySendTo(peer);
     }
 
+    /** A server that was a member earlier in this start may have been emptied or replaced since. */
+    @Override
+    public void adding(List<RaftMember> newcomers) {
+        synchronized (this) {
+            state = state.forgetting(newcomers.stream().map(RaftMember::id).collect(Collectors.toSet()));
+        }
+        calls.ifPresent(open -> open.contacts().adding(newcomers));
+        wakeups.release();
+    }
+
+    @Override
+    public void addingEnded() {
+        calls.ifPresent(open -> open.contacts().adding(List.of()));
+    }
+
     @Override
     public boolean mayFollow(int leader) {
         return state.mayFollow(leader);

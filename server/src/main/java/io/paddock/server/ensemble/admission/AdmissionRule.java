@@ -470,15 +470,7 @@ public final class AdmissionRule {
         Set<Integer> sponsors = phase == Phase.LEARNING ? recovery().sponsors() : Set.of();
         Optional<Set<Integer>> electable = termInDoubt().map(recovery()::electableAfterCut);
         AdmissionState state = new AdmissionState(
-                record.with(counters),
-                phase,
-                trusted,
-                unaware(trusted, accusers),
-                sponsors,
-                electable,
-                true,
-                own.hasServed(),
-                0);
+                record.with(counters), phase, trusted, aware(accusers), sponsors, electable, true, own.hasServed(), 0);
         return new Step(
                 state,
                 Action.RUN,
@@ -489,27 +481,17 @@ public final class AdmissionRule {
     }
 
     /**
-     * Returns the peers that get no entries yet. An old copy of this server could lead the same term again, and only the
-     * number of this start would tell them that their entries differ. {@link Contacts} must probe each of them, so a
-     * server that a reconfig adds later is exempt.
+     * Returns the peers that may get entries. An old copy of this server could lead the same term again, and only the number
+     * of this start would tell them that their entries differ.
      */
-    private Set<Integer> unaware(Set<Integer> trusted, Set<Integer> accusers) {
-        Set<Integer> peers = new TreeSet<>();
-        List<RaftMember> listed = settings.has(Option.RECONFIG) ? List.of() : settings.listed();
-        Stream.of(own.membership().servers(), survey.membership().servers(), listed)
-                .flatMap(List::stream)
-                .forEach(member -> peers.add(member.id()));
-        if (before.phase().takesPart()) {
-            // A trusted peer that answers without the confirmation has lost it with its data.
-            peers.removeIf(peer -> before.maySendTo(peer)
-                    && !(before.trusted().contains(peer) && survey.peers().containsKey(peer)));
-        }
-        peers.remove(settings.self());
-        peers.removeAll(trusted);
+    private Set<Integer> aware(Set<Integer> accusers) {
+        Set<Integer> peers = new TreeSet<>(before.aware());
+        // A peer that answers without the confirmation has lost it with its data.
+        peers.removeAll(survey.peers().keySet());
         Set<Integer> confirming = survey.peersWhere(ProbeReply::hasConfirmed);
         // An accuser that was paused still trusts this server. It weighs its evidence only once it misses a leader.
         confirming.removeAll(accusers);
-        peers.removeAll(confirming);
+        peers.addAll(confirming);
         return peers;
     }
 
@@ -547,7 +529,7 @@ public final class AdmissionRule {
     private Step apart(Phase phase, Action action, String notice) {
         boolean runsRaft = before.runsRaft() || action == Action.RUN;
         AdmissionState state = new AdmissionState(
-                record, phase, Set.of(), before.unaware(), Set.of(), Optional.empty(), runsRaft, false, bootstrapAtMs);
+                record, phase, Set.of(), before.aware(), Set.of(), Optional.empty(), runsRaft, false, bootstrapAtMs);
         return new Step(
                 state, action, Set.of(), survey.membership(), survey.foreign().keySet(), notice);
     }

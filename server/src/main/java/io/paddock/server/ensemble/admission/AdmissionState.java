@@ -3,6 +3,7 @@ package io.paddock.server.ensemble.admission;
 import io.paddock.raft.LogPosition;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The state of the admission of one start. Only the record survives a crash.
@@ -10,7 +11,7 @@ import java.util.Set;
  * @param record as it is on disk
  * @param phase how far the server takes part
  * @param trusted the peers that have confirmed this start, and whose own data is not in doubt
- * @param unaware the peers that get no request of Raft until they have confirmed this start
+ * @param aware the peers that have confirmed this start and have no evidence against it; only they get Raft's requests
  * @param sponsors the peers that get the vote of a learner although their logs end before its floor
  * @param electable after a cut of its log or a move, the only servers that it may help to elect
  * @param runsRaft whether an earlier step has let Raft start
@@ -21,7 +22,7 @@ public record AdmissionState(
         ServerRecord record,
         Phase phase,
         Set<Integer> trusted,
-        Set<Integer> unaware,
+        Set<Integer> aware,
         Set<Integer> sponsors,
         Optional<Set<Integer>> electable,
         boolean runsRaft,
@@ -33,7 +34,7 @@ public record AdmissionState(
     /** Copies the sets. */
     public AdmissionState {
         trusted = Set.copyOf(trusted);
-        unaware = Set.copyOf(unaware);
+        aware = Set.copyOf(aware);
         sponsors = Set.copyOf(sponsors);
     }
 
@@ -55,18 +56,36 @@ public record AdmissionState(
     /** Returns the state with another record. */
     public AdmissionState with(ServerRecord changed) {
         return new AdmissionState(
-                changed, phase, trusted, unaware, sponsors, electable, runsRaft, hasServed, bootstrapAtMs);
+                changed, phase, trusted, aware, sponsors, electable, runsRaft, hasServed, bootstrapAtMs);
+    }
+
+    /** Returns the state in which these peers must confirm this start again. */
+    AdmissionState forgetting(Set<Integer> peers) {
+        return new AdmissionState(
+                record,
+                phase,
+                without(trusted, peers),
+                without(aware, peers),
+                sponsors,
+                electable,
+                runsRaft,
+                hasServed,
+                bootstrapAtMs);
+    }
+
+    private static Set<Integer> without(Set<Integer> peers, Set<Integer> others) {
+        return peers.stream().filter(peer -> !others.contains(peer)).collect(Collectors.toSet());
     }
 
     /** Returns the state of a server whose Raft is closing, and that no peer may rely on. */
     AdmissionState withdrawn() {
         return new AdmissionState(
-                record, Phase.ASKING, Set.of(), unaware, Set.of(), Optional.empty(), true, hasServed, 0);
+                record, Phase.ASKING, Set.of(), aware, Set.of(), Optional.empty(), true, hasServed, 0);
     }
 
     /** Returns whether the server sends Raft's requests to this peer. */
     public boolean maySendTo(int peer) {
-        return !unaware.contains(peer);
+        return aware.contains(peer);
     }
 
     /** Returns whether the server accepts entries and snapshots from this leader. */

@@ -24,6 +24,7 @@ final class Contacts {
     private final PeerNetwork network;
     private final Probes probes;
     private volatile Optional<ServerReport> invitation = Optional.empty();
+    private volatile List<RaftMember> newcomers = List.of();
     private LogMembership inviters = LogMembership.NONE;
     private Phase phase = Phase.FENCED;
     private ServerReport.Service service = ServerReport.Service.NOT_YET;
@@ -38,6 +39,11 @@ final class Contacts {
     /** Another server misses this one, which may know none of the current members. Any thread. */
     void invited(ServerReport leader) {
         invitation = Optional.of(leader);
+    }
+
+    /** Sets the servers that this leader is adding. Any thread. */
+    void adding(List<RaftMember> servers) {
+        newcomers = servers;
     }
 
     /**
@@ -111,6 +117,7 @@ final class Contacts {
 
     private Set<Integer> locate(Step step, ServerReport own, AdmissionSettings settings) {
         List<RaftMember> further = new ArrayList<>(own.membership().servers());
+        further.addAll(newcomers);
         further.addAll(inviters.servers());
         network.locate(step.membership(), further);
         Set<Integer> known = new TreeSet<>();

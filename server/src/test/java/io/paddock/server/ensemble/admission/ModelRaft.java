@@ -27,9 +27,17 @@ record ModelRaft(ModelWorld world) {
         };
     }
 
-    private static AdmissionState asMember(AdmissionState state, Set<Integer> trusted) {
+    private AdmissionState asMember(AdmissionState state, Set<Integer> trusted) {
         return new AdmissionState(
-                state.record(), Phase.MEMBER, trusted, Set.of(), Set.of(), Optional.empty(), true, false, 0);
+                state.record(),
+                Phase.MEMBER,
+                trusted,
+                world.where(_ -> true),
+                Set.of(),
+                Optional.empty(),
+                true,
+                false,
+                0);
     }
 
     private static boolean reaches(ModelServer from, ModelServer to) {

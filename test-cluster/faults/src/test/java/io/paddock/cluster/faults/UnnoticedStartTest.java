@@ -141,6 +141,30 @@ final class UnnoticedStartTest {
         }
     }
 
+    @Test
+    void anEmptiedObserverHasRecordedTheStartOfItsLeaderWhenAReconfigHasAddedIt() throws Exception {
+        EnsembleSettings settings = SETTINGS.withConfig("reconfigEnabled", "true")
+                .withConfig("DigestAuthenticationProvider.superDigest", MemberChanges.SUPER_DIGEST);
+        try (LocalEnsemble ensemble = LocalEnsemble.prepare(settings);
+                Network network = new Network(Servers.endpointsOf(ensemble), ensemble.folder())) {
+            start(ensemble, network);
+            ServerProcess voter = ensemble.server(1);
+            ServerProcess observer = ensemble.server(2);
+            long start = IdentityFile.number(observer.dataFolder(), "start.1");
+            assertThat(start).isPositive();
+            MemberChanges members = new MemberChanges(voter.connectString());
+            members.remove(observer.id());
+            observer.stop();
+            observer.wipe();
+            start(observer, network);
+
+            members.add(line(ensemble, observer.id()) + ";" + observer.connectString());
+
+            create(observer, "/followed");
+            assertThat(IdentityFile.number(observer.dataFolder(), "start.1")).isEqualTo(start);
+        }
+    }
+
     private static boolean raftLogHas(ServerProcess server, String path) throws IOException {
         try (Stream<Path> files = Files.walk(server.dataFolder().resolve("raft"))) {
             return files.filter(Files::isRegularFile)
