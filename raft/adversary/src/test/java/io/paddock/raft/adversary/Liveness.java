@@ -190,7 +190,7 @@ final class Liveness {
         }
         int source = Collections.max(reports.keySet(), Comparator.comparing(reports::get, ServerReport.BY_COPY));
         ServerReport best = reports.get(source);
-        if (mustRecoverAlone(reports)) {
+        if (mustRecoverAlone(reports) || bringOverMembers(source, best)) {
             return;
         }
         List<RaftMember> members = servers.stream()
@@ -204,6 +204,19 @@ final class Liveness {
                 .toList();
         servers.forEach(server -> server.list(members));
         give(servers.get(source - 1), new RecoveryOrder(source, best.clusterId(), members, best.last()));
+    }
+
+    /** Only the members of its parent follow a branch without an order. Returns whether it has any others. */
+    private boolean bringOverMembers(int source, ServerReport best) {
+        List<Server> apart = best.branch().stream()
+                .flatMap(branch -> servers.stream()
+                        .filter(server -> best.membership().includes(server.id())
+                                && ClusterId.differ(server.clusterId(), best.clusterId())
+                                && server.clusterId() != branch.parent()))
+                .toList();
+        apart.forEach(
+                server -> give(server, new RecoveryOrder(source, best.clusterId(), List.of(), LogPosition.START)));
+        return !apart.isEmpty();
     }
 
     private boolean mustRecoverAlone(Map<Integer, ServerReport> reports) {
