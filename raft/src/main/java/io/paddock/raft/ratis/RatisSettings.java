@@ -22,6 +22,9 @@ public final class RatisSettings {
     /** So many records are written between two flushes of the log at most. */
     static final int UNFLUSHED_RECORDS_MAX = 128;
 
+    /** The time in which a new member confirms the leader's start, also if its former address is silent. */
+    private static final int CONFIRMATION_MS = 4_000;
+
     private static final int PREALLOCATED_BYTES = MIB;
     private static final int CLOSED_SEGMENTS_CACHED = 1;
     /** Room for what Ratis puts around an entry. */
@@ -123,6 +126,9 @@ public final class RatisSettings {
         pins.put(RaftServerConfigKeys.Rpc.TIMEOUT_MAX_KEY, ms(timeouts.electionMaxMs()));
         pins.put(RaftServerConfigKeys.Rpc.FIRST_ELECTION_TIMEOUT_MIN_KEY, ms(timeouts.firstElectionMinMs()));
         pins.put(RaftServerConfigKeys.Rpc.FIRST_ELECTION_TIMEOUT_MAX_KEY, ms(timeouts.firstElectionMaxMs()));
+        // Ratis's default is three election timeouts, but a new member gets no request before it has confirmed this
+        // start.
+        pins.put(RaftServerConfigKeys.STAGING_TIMEOUT_KEY, ms(3 * timeouts.electionMaxMs() + CONFIRMATION_MS));
         // A server that comes back does not disturb a leader that lives.
         pins.put(RaftServerConfigKeys.LeaderElection.PRE_VOTE_KEY, "true");
         // Adding half of the new ensemble or more at once can lose its majority.

@@ -44,6 +44,7 @@ final class Contacts {
     /** Sets the servers that this leader is adding. Any thread. */
     void adding(List<RaftMember> servers) {
         newcomers = servers;
+        servers.forEach(server -> probes.hasChanged(server.id()));
     }
 
     /**

@@ -49,7 +49,7 @@ final class Probes {
         return results;
     }
 
-    /** A peer has started again, or has confirmed a later one of this server, so its last answer is out of date. */
+    /** The last answer of a peer is out of date, for example because that peer has started again. */
     synchronized void hasChanged(int id) {
         peers.computeIfAbsent(id, unknown -> new Peer()).isUrgent = true;
     }
@@ -73,7 +73,9 @@ final class Probes {
      */
     synchronized void poll(
             Set<Integer> known, Set<Integer> wanted, Set<Integer> announceTo, long pauseMs, RollbackCounters counters) {
-        peers.keySet().retainAll(known);
+        // A server that has started while it was no member must be probed if it becomes one again.
+        peers.entrySet().removeIf(peer -> !known.contains(peer.getKey()) && !peer.getValue().isUrgent);
+        peers.replaceAll((id, peer) -> known.contains(id) ? peer : Peer.urgent());
         for (int id : known) {
             Peer peer = peers.computeIfAbsent(id, unknown -> new Peer());
             if (peer.isBusy || peer.isUnread) {
@@ -126,5 +128,11 @@ final class Probes {
         private boolean isUnread;
         private boolean isUrgent;
         private long calledMs = Long.MIN_VALUE / 2;
+
+        private static Peer urgent() {
+            Peer peer = new Peer();
+            peer.isUrgent = true;
+            return peer;
+        }
     }
 }

@@ -410,6 +410,15 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                         .filter(found -> admission.accepts(found.status().clusterId())));
     }
 
+    /** Returns whether a greeted server serves, and has seen a start of this one that this disk does not know. */
+    public boolean servesWithACopy(int server, Greeting greeting) {
+        long announced = admission.state().record().counters().announcedTo(server);
+        return greeting.status()
+                .answer()
+                .filter(answer -> answer.report().isServing() && answer.lastSeen() > announced)
+                .isPresent();
+    }
+
     /**
      * The reply of another server.
      *

@@ -208,7 +208,12 @@ public final class ReconfigCoordinator {
                 .filter(member -> !members.containsKey(member.id()))
                 .toList();
         while (true) {
+            Map<Integer, PeerChannel.Greeting> greetings = Greetings.of(added, peers);
+            if (hasServerOfACopy(greetings)) {
+                return false;
+            }
             Set<Integer> there = answering(added, gone);
+            there.addAll(greetings.keySet());
             // Raft does not add a server that does not answer.
             List<RaftMember> silent = added.stream()
                     .filter(member -> !there.contains(member.id()))
@@ -224,7 +229,16 @@ public final class ReconfigCoordinator {
         }
     }
 
-    /** Returns the members and the added servers that answer. */
+    /** Admission would take the answer of such a server as proof that this ensemble is the outdated one, and fence it. */
+    private boolean hasServerOfACopy(Map<Integer, PeerChannel.Greeting> greetings) {
+        List<Integer> found = greetings.keySet().stream()
+                .filter(id -> peers.servesWithACopy(id, greetings.get(id)))
+                .toList();
+        found.forEach(id -> LOG.warn("cannot add server {}: it serves in a copy of this ensemble; empty it first", id));
+        return !found.isEmpty();
+    }
+
+    /** Returns the members that answer. */
     private Set<Integer> answering(List<RaftMember> added, Set<Integer> gone) {
         Set<Integer> there = new HashSet<>(Set.of(self));
         raft.status().peers().stream()
@@ -233,7 +247,6 @@ public final class ReconfigCoordinator {
                 .forEach(there::add);
         there.removeAll(gone);
         added.forEach(member -> there.remove(member.id()));
-        there.addAll(Greetings.of(added, peers).keySet());
         return there;
     }
 

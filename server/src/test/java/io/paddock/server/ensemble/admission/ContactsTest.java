@@ -29,6 +29,30 @@ final class ContactsTest {
         assertThat(probedWhenServiceEnds(Phase.OUTSIDE)).containsExactly(2);
     }
 
+    @Test
+    void aPeerThatHasStartedAgainWhileItWasNoMemberIsProbedOnceItIsOne() {
+        RecordingNetwork network = new RecordingNetwork(new ArrayList<>());
+        Probes probes = new Probes(network, () -> 0, () -> {});
+        probes.hasChanged(2);
+        probes.poll(Set.of(), Set.of(), Set.of(), 0, RollbackCounters.NONE);
+        assertThat(network.probed()).isEmpty();
+
+        probes.poll(Set.of(2), Set.of(), Set.of(), 0, RollbackCounters.NONE);
+
+        assertThat(network.probed()).containsExactly(2);
+    }
+
+    @Test
+    void aServerThatIsBeingAddedIsProbedAlthoughItIsNotDue() {
+        RecordingNetwork network = new RecordingNetwork(new ArrayList<>());
+        Probes probes = new Probes(network, () -> 0, () -> {});
+
+        new Contacts(network, probes).adding(List.of(SERVERS.getLast()));
+        probes.poll(Set.of(2), Set.of(), Set.of(), 0, RollbackCounters.NONE);
+
+        assertThat(network.probed()).containsExactly(2);
+    }
+
     private static List<Integer> probedWhenServiceEnds(Phase phase) {
         RecordingNetwork network = new RecordingNetwork(new ArrayList<>());
         AdmissionState state = new AdmissionState(
