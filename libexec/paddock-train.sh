@@ -65,10 +65,16 @@ record_server() {
   # The machine code of adapters would fit only this CPU.
   portable=(-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching)
   "${SERVER_COMMAND[@]}" "-XX:AOTCacheOutput=$work/new.aot" "${portable[@]}" \
-    io.paddock.server.ClassLoadingMain "$work/trained" --profile || rm -f "$work/new.aot"
+    io.paddock.server.ClassLoadingMain "$work/trained" --profile || give_up aot
   # Each start waits for the launcher, which needs half the time with a small cache. ClassLoadingMain has written data.cfg.
   "$JAVA" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData "-XX:AOTCacheOutput=$work/new.launcher.aot" "${portable[@]}" \
-    -cp "$class_path" io.paddock.server.launch.LaunchMain start "$work/data.cfg" || rm -f "$work/new.launcher.aot"
+    -cp "$class_path" io.paddock.server.launch.LaunchMain start "$work/data.cfg" || give_up launcher.aot
+}
+
+# Drops the AOT cache with the extension $1, and keeps the cause for train. The archive works without it.
+give_up() {
+  rm -f "$work/new.$1"
+  tail -n 5 "$work/output" >>"$work/causes"
 }
 
 record_shell() {
@@ -87,6 +93,11 @@ train() {
     tail -n 5 "$work/output" >&2
     rm -f "$work"/new.*
     return
+  fi
+  if [ -e "$work/causes" ]; then
+    printf 'Warning: cannot train an AOT cache of the %s, which therefore starts more slowly:\n' "$1" >&2
+    cat "$work/causes" >&2
+    rm "$work/causes"
   fi
   touch -r "$work/stamp" "$work"/new.*
   for extension in aot launcher.aot; do

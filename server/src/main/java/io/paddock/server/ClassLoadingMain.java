@@ -25,7 +25,8 @@ public final class ClassLoadingMain {
 
     private static final int SERVERS = 2;
     private static final Duration PROFILE_TIME = Duration.ofSeconds(3);
-    private static final long TIMEOUT_MS = 60_000;
+    /** Only ends a trial that hangs. Next to a busy server, one at the lowest priority gets little of the CPU. */
+    private static final long TIMEOUT_MS = 600_000;
 
     private ClassLoadingMain() {}
 

@@ -27,7 +27,8 @@ class TrainingTest {
             #!/bin/sh
             case $* in
               *ClassLoadingMain*) echo $$ >>trainings; . ./training ;;
-              *"LaunchMain jvm") echo 'JVM_DEFAULTS=() JVM_GIVEN=() JVM_REPORTS=()' ;;
+              *"LaunchMain jvm") echo 'JVM_DEFAULTS=() JVM_GIVEN=() JVM_REPORTS=()'; cat plan 2>/dev/null || true ;;
+              *AOTCacheOutput*) ;;
               *) exec '%s/bin/java' "$@" ;;
             esac
             """;
@@ -158,6 +159,17 @@ class TrainingTest {
         assertThat(run(PREPARE))
                 .startsWith("Warning: cannot train the class cache of the server")
                 .endsWith("no space\n");
+    }
+
+    @Test
+    void prepareShowsWhyOnlyTheAotCacheFailedAndKeepsTheArchive() throws Exception {
+        Files.writeString(directory.resolve("plan"), "JVM_TAKES_AOT_CACHE=yes\n");
+        trainingIs("case $* in *--profile) echo no space; exit 1 ;; esac; " + SUCCEEDS);
+
+        assertThat(run(PREPARE))
+                .startsWith("Warning: cannot train an AOT cache of the server")
+                .endsWith("no space\n");
+        assertThat(run(PRINT_OPTIONS)).contains("server-25.jsa");
     }
 
     @Test
