@@ -410,12 +410,12 @@ public final class PeerChannel implements CheckpointSource, PeerNetwork, AutoClo
                         .filter(found -> admission.accepts(found.status().clusterId())));
     }
 
-    /** Returns whether a greeted server serves, and has seen a start of this one that this disk does not know. */
-    public boolean servesWithACopy(int server, Greeting greeting) {
+    /** Returns whether a greeted server has seen a start of this one that this disk does not know. */
+    public boolean knowsACopy(int server, Greeting greeting) {
         long announced = admission.state().record().counters().announcedTo(server);
         return greeting.status()
                 .answer()
-                .filter(answer -> answer.report().isServing() && answer.lastSeen() > announced)
+                .filter(answer -> answer.lastSeen() > announced)
                 .isPresent();
     }
 

@@ -229,12 +229,13 @@ public final class ReconfigCoordinator {
         }
     }
 
-    /** Admission would take the answer of such a server as proof that this ensemble is the outdated one, and fence it. */
+    /** Such a server could never follow this one, and the probes between them could fence either. */
     private boolean hasServerOfACopy(Map<Integer, PeerChannel.Greeting> greetings) {
         List<Integer> found = greetings.keySet().stream()
-                .filter(id -> peers.servesWithACopy(id, greetings.get(id)))
+                .filter(id -> peers.knowsACopy(id, greetings.get(id)))
                 .toList();
-        found.forEach(id -> LOG.warn("cannot add server {}: it serves in a copy of this ensemble; empty it first", id));
+        found.forEach(id ->
+                LOG.warn("cannot add server {}: it belongs to another copy of this ensemble; empty it first", id));
         return !found.isEmpty();
     }
 
@@ -263,6 +264,8 @@ public final class ReconfigCoordinator {
                     return ChangeAnswer.AGAIN;
                 }
                 case NEW_SERVER_SILENT -> {
+                    LOG.warn(
+                            "a new server gets no entries: check its log, and that this server reaches both of its ports");
                     return ChangeAnswer.NO_QUORUM;
                 }
                 case REFUSED -> {

@@ -21,12 +21,13 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
 
 /**
- * An operator adds a server that serves in a copy of the ensemble. That server has the same cluster ID, and knows a later
+ * An operator adds a server of a copy of the ensemble. That server has the same cluster ID, and knows a later
  * start of the leader's id.
  */
 final class ServerOfACopyTest {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int SESSION_TIMEOUT_MS = 60_000;
+    private static final String REFUSAL = "cannot add server 2: it belongs to another copy of this ensemble";
     private static final String VOTER = "participant";
     private static final EnsembleSettings SETTINGS = EnsembleSettings.of(ServerKind.PADDOCK, 1)
             .withConfig("standaloneEnabled", "false")
@@ -34,7 +35,7 @@ final class ServerOfACopyTest {
             .withConfig("DigestAuthenticationProvider.superDigest", MemberChanges.SUPER_DIGEST);
 
     @Test
-    void aReconfigIsRefusedAndBothEnsemblesKeepServing() throws Exception {
+    void aReconfigIsRefusedAndFencesNobodyWhetherTheCopyServesOrNot() throws Exception {
         try (LocalEnsemble original = LocalEnsemble.prepare(SETTINGS);
                 LocalEnsemble copy = LocalEnsemble.prepare(SETTINGS.withSteadyLeader())) {
             ServerProcess leader = original.server(1);
@@ -57,8 +58,7 @@ final class ServerOfACopyTest {
                     OfficialClient ofCopy = OfficialClient.connect(stranger.connectString(), SESSION_TIMEOUT_MS)) {
                 assertThatThrownBy(() -> addOnce(leader, line)).isInstanceOf(KeeperException.NewConfigNoQuorum.class);
 
-                assertThat(Observations.read(leader.log()))
-                        .contains("cannot add server 2: it serves in a copy of this ensemble");
+                assertThat(Observations.read(leader.log())).contains(REFUSAL);
                 assertUndisturbed(ofOriginal, "original");
                 assertUndisturbed(ofCopy, "copy");
                 assertThat(ofOriginal.zookeeper().getConfig(false, null))
@@ -66,6 +66,17 @@ final class ServerOfACopyTest {
                         .contains("server.1=")
                         .doesNotContain("server.2=");
             }
+
+            copy.server(1).kill9();
+            Deadline.in(TIMEOUT)
+                    .await(
+                            "the copy has no leader",
+                            () -> stranger.words().role().isEmpty());
+            assertThatThrownBy(() -> addOnce(leader, line)).isInstanceOf(KeeperException.NewConfigNoQuorum.class);
+
+            assertThat(Observations.read(leader.log()).lines())
+                    .filteredOn(logged -> logged.contains(REFUSAL))
+                    .hasSize(2);
             assertThat(IdentityFile.number(stranger.dataFolder(), "start.1")).isEqualTo(startOfCopy);
             assertThat(List.of(leader, copy.server(1), stranger))
                     .allSatisfy(server -> assertThat(Observations.read(server.log()))
