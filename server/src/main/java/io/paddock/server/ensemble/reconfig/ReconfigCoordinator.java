@@ -234,8 +234,9 @@ public final class ReconfigCoordinator {
         List<Integer> found = greetings.keySet().stream()
                 .filter(id -> peers.knowsACopy(id, greetings.get(id)))
                 .toList();
-        found.forEach(id ->
-                LOG.warn("cannot add server {}: it belongs to another copy of this ensemble; empty it first", id));
+        found.forEach(id -> LOG.warn(
+                "cannot add server {}: it belongs to another copy of this ensemble; check its address, or remove its data",
+                id));
         return !found.isEmpty();
     }
 
